@@ -64,7 +64,7 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
     /// Our Markdown ignores an underscore within a word, so an escape would only hide the word from a search.
     /// </summary>
     private static string MarkdownOf(string html) =>
-        s_html.Convert(html).Trim().Replace("\\_", "_", StringComparison.Ordinal);
+        LinkText.InMarkdown(s_html.Convert(html).Trim().Replace("\\_", "_", StringComparison.Ordinal));
 
     private static bool IsMessage(JsonElement json) => json.Text("sequenceId") is not null;
 
@@ -219,7 +219,7 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
             .. json.Items("content", "attachments")
                 .Select(file =>
                     (file.Text("url") ?? file.Text("previewUrl")) is { } url
-                        ? SlackText.Link(file.Text("name"), url)
+                        ? LinkText.Of(file.Text("name"), url)
                         : $"({file.Text("name")})"
                 ),
         ];

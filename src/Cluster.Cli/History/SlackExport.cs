@@ -15,6 +15,7 @@ internal sealed class SlackExport
     private const string Channels = "channels.json";
     private const string Conversations = "dms.json";
     private const string GroupConversations = "mpims.json";
+    private const string Canvas = "/canvas_in_the_conversation.json";
 
     private static readonly string[] s_lists = [Channels, "groups.json", GroupConversations, Conversations];
 
@@ -41,10 +42,11 @@ internal sealed class SlackExport
         foreach (var list in (string[])[Users, "org_users.json"])
         {
             foreach (var user in ItemsOf(list).Where(user => user.Text("id") is not null))
-                yield return UserOf(user) with
-                {
-                    Place = _folder.PlaceOf(list),
-                };
+            {
+                var record = UserOf(user) with { Place = _folder.PlaceOf(list) };
+                yield return record;
+                _names[record.User!] = record.NameHere ?? record.Name!;
+            }
         }
 
         var channels = s_lists.SelectMany(list => ItemsOf(list).Select(json => (List: list, Json: json))).ToList();
@@ -52,6 +54,12 @@ internal sealed class SlackExport
         {
             if (json.Text("id") is { } id && json.Text("name") is { } name)
                 _names[id] = name;
+        }
+
+        foreach (var path in _folder.Paths(FoldersMax).Where(path => path.EndsWith(Canvas, StringComparison.Ordinal)))
+        {
+            foreach (var canvas in ReadDay(path))
+                yield return new LeftOut(SourceReasons.Canvas) { Place = canvas.Place };
         }
 
         var dayFiles = _folder
@@ -99,7 +107,6 @@ internal sealed class SlackExport
     {
         var id = user.Text("id")!;
         var name = user.Text("profile", "real_name") ?? user.Text("real_name") ?? user.Text("name") ?? id;
-        _names[id] = name;
         if (user.Is("is_restricted") || user.Is("is_ultra_restricted"))
             _guests.Add(id);
         if (user.Is("deleted") || user.Is("is_bot"))
@@ -131,17 +138,17 @@ internal sealed class SlackExport
             return room with { Direct = users };
         var isGroup = list is GroupConversations or Conversations;
         var isPublic = list == Channels && !json.Is("is_private");
+        var (topic, purpose) = (json.Text("topic", "value"), json.Text("purpose", "value"));
         return room with
         {
+            Losses = isGroup || topic is null || purpose is null || purpose == topic ? [] : [SourceReasons.Purpose],
             Room = isPublic ? json.Text("name") ?? id : null,
             Private = isPublic ? null : id,
             Title =
                 isPublic ? null
                 : isGroup ? string.Join(", ", users.Select(user => _names.GetValueOrDefault(user, user)))
                 : json.Text("name"),
-            Topic = isGroup
-                ? null
-                : _markup.ToPlain(json.Text("topic", "value") ?? json.Text("purpose", "value") ?? ""),
+            Topic = isGroup ? null : _markup.ToPlain(topic ?? purpose ?? ""),
             SharedHistory = true,
             Closed = json.Is("is_archived"),
         };
@@ -194,6 +201,7 @@ internal sealed class SlackExport
 
     private IEnumerable<ArchiveRecord> MessagesOf(List<string> paths)
     {
+        var deleted = paths.SelectMany(ReadDay).Select(message => message.DeletedId).ToHashSet();
         List<SlackMessage> ofThisTime = [];
         foreach (var message in ForeignJson.Merge(paths, ReadDay, message => message.Id))
         {
@@ -210,6 +218,8 @@ internal sealed class SlackExport
             if (message.Named is var (id, name) && _names.TryAdd(id, name))
                 yield return new ArchiveUser(id, name) { Place = message.Place };
             var record = message.ToRecord(message.Id + ofThisTime.Count, _markup);
+            if (record is ArchiveEntry entry && deleted.Contains(message.Id))
+                record = entry with { Deleted = true, Text = "", Reactions = null, Losses = [] };
             ofThisTime.Add(message);
             yield return message.Author is null || _names.ContainsKey(message.Author)
                 ? record

@@ -41,6 +41,10 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
             _ => null,
         };
 
+    /// <summary>The id of the message whose deletion this record logs; 0 if it logs none.</summary>
+    public long DeletedId =>
+        Subtype == "message_deleted" ? Math.Max(IdOf(Json, "original_ts"), IdOf(Json.At("original"), "ts")) : 0;
+
     private string Subtype => Json.Text("subtype") ?? "";
 
     public static long IdOf(JsonElement json, string field) =>
@@ -54,6 +58,8 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
     /// <param name="markup">Converts the texts.</param>
     public ArchiveRecord ToRecord(long id, SlackText markup)
     {
+        if (Subtype is "message_changed" or "message_deleted")
+            return new LeftOut(SourceReasons.EditLog) { Place = Place };
         if (
             Subtype is "bot_add" or "bot_remove"
             || s_noticePrefixes.Any(prefix => Subtype.StartsWith(prefix, StringComparison.Ordinal))
@@ -81,13 +87,17 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         };
     }
 
-    /// <summary>Returns the texts of blocks, whose structure differs by their type.</summary>
+    /// <summary>Returns the texts of blocks, whose structure differs by their type, without buttons and menus.</summary>
     private static IEnumerable<string> TextsIn(JsonElement block) =>
         block.ValueKind switch
         {
             JsonValueKind.Array => block.EnumerateArray().SelectMany(TextsIn),
+            JsonValueKind.Object when block.Text("type") is "actions" or "input" => [],
             JsonValueKind.Object when block.Text("text") is { } text => [text],
-            JsonValueKind.Object => block.EnumerateObject().SelectMany(field => TextsIn(field.Value)),
+            JsonValueKind.Object => block
+                .EnumerateObject()
+                .Where(field => field.Name != "accessory")
+                .SelectMany(field => TextsIn(field.Value)),
             _ => [],
         };
 
@@ -110,6 +120,13 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
             attachment.Text("image_url"),
         ]);
         return text.Length > 0 ? text : attachment.Text("fallback") ?? "";
+    }
+
+    private static string QuoteOf(JsonElement forwarded, string text)
+    {
+        var author = forwarded.Text("author_name") ?? forwarded.Text("author_subname");
+        var lines = Lines([author is null ? null : $"{author}:", text, forwarded.Text("from_url")]);
+        return $"> {lines.Replace("\n", "\n> ", StringComparison.Ordinal)}";
     }
 
     private string ContentOf(SlackText markup, List<Reason> losses)
@@ -136,7 +153,7 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
             )
                 losses.Add(SourceReasons.Preview);
             else
-                parts.Add(isShared ? $"> {text.Replace("\n", "\n> ", StringComparison.Ordinal)}" : text);
+                parts.Add(isShared ? QuoteOf(attachment, text) : text);
         }
 
         foreach (var file in Json.Items("files").Append(Subtype == "file_share" ? Json.At("file") : default))
@@ -148,7 +165,7 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
             if ((file.Text("permalink") ?? file.Text("url_private")) is not { } url)
                 parts.Add($"({name}, which the export lacks)");
             else if (own?.Contains(url, StringComparison.Ordinal) != true)
-                parts.Add(SlackText.Link(name, url));
+                parts.Add(LinkText.Of(name, url));
         }
         return Lines(parts);
     }

@@ -11,13 +11,6 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             .Replace("&gt;", ">", StringComparison.Ordinal)
             .Replace("&amp;", "&", StringComparison.Ordinal);
 
-    public static string Link(string? label, string url) =>
-        label is null || url == label || url.Split([':'], 2)[^1].TrimStart('/') == label
-            ? url.StartsWith("http", StringComparison.Ordinal)
-                ? url
-                : label ?? url.Split([':'], 2)[^1]
-            : $"[{label.Replace('[', '(').Replace(']', ')')}]({url})";
-
     public string ToMarkdown(string text) => Unescape(Convert(text)).Trim('\n');
 
     /// <summary>For a topic, which is never formatted.</summary>
@@ -65,7 +58,7 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             ['#', .. var channel] => $"#{names.GetValueOrDefault(channel) ?? label ?? channel}",
             "!here" or "!channel" or "!everyone" => $"@{parts[0][1..]}",
             ['!', .. var special] => label ?? $"@{special}",
-            var url => isPlain ? label ?? url : Link(label, url),
+            var url => isPlain ? label ?? url : LinkText.Of(label, url),
         };
     }
 

@@ -7,7 +7,18 @@ internal static class SourceReasons
 {
     public static readonly Reason Notice = new(
         "notice",
-        "These say that somebody joined, left or changed a room. The room gets its final members, name and topic."
+        "These say that somebody joined, left or changed a room. The room gets its final members and topic."
+    );
+
+    public static readonly Reason EditLog = new(
+        "edit-log",
+        "These log edits and deletions. A message gets the text of its own record, or is deleted."
+    );
+
+    public static readonly Reason Canvas = new("canvas", "The export has no content of a canvas.");
+    public static readonly Reason Purpose = new(
+        "purpose",
+        "A room has only a topic, so the channel's purpose was dropped."
     );
 
     public static readonly Reason Empty = new("empty", "The record has no content.");

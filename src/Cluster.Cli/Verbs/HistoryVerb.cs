@@ -147,12 +147,13 @@ internal static class HistoryVerb
                 $"--format is '{other}'; give slack or acs, or omit it for an archive."
             ),
         };
-        var users = parseResult.GetValue(s_users) is { } csv ? UserCsv.Read(csv) : [];
+        var users = parseResult.GetValue(s_users) is { } csv ? UserCsv.Read(csv) : new([], []);
         var options = new HistoryImportOptions
         {
             IsDryRun = parseResult.GetValue(s_dryRun),
-            Users = users,
-            Heading = users.Keys.FirstOrDefault(),
+            Users = users.Ids,
+            Names = users.Names,
+            Heading = users.Heading,
             RoomPrefix = parseResult.GetValue(s_roomPrefix) ?? "",
             Appends = parseResult.GetValue(s_append),
             SkipsExpired = parseResult.GetValue(s_skipExpired),

@@ -176,6 +176,18 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     {
         List<string> names = [.. command.Users.Where(ChatNames.IsUser).Distinct(StringComparer.Ordinal)];
         var ids = await directory!.ResolveAsync(caller, names, isOnlyShown: true).ConfigureAwait(false);
+
+        // The authors of old messages, such as imported ones, need their names although they have no account.
+        if (command.Name == CommandNames.Users && directory.HidesNobody && ids.Count < names.Count)
+        {
+            var stored = await host.Store.DisplayNamesAsync([.. names.Except(ids.Keys)]).ConfigureAwait(false)
+                ?? throw new CallFailedException(
+                    CallFailure.StoreUnavailable,
+                    Rejections.DatabaseUnavailable().Message
+                );
+            ids = ids.Concat(stored.Select(known => KeyValuePair.Create(known.User, known.User))).ToDictionary();
+        }
+
         return command with
         {
             Users = [.. command.Users.Where(ids.ContainsKey).Select(name => ids[name])],

@@ -19,6 +19,10 @@ public sealed class ConverterTests : IDisposable
         "<https://a.test/?x=1&amp;y=2|docs> <http://a.test|a.test> <mailto:a@b.test|a@b.test>",
         "[docs](https://a.test/?x=1&y=2) http://a.test a@b.test"
     )]
+    [InlineData(
+        "<https://a.test/b/c|a.test/…/c> <https://a.test/1|report.pdf>",
+        "https://a.test/b/c report.pdf: https://a.test/1"
+    )]
     [InlineData(":+1::skin-tone-3: :tada: :party_blob: 10:30:00", "👍🏼 🎉 :party_blob: 10:30:00")]
     [InlineData("see ```*a* &lt; :tada:``` and `<@U1> *b*`", "see \n```\n*a* < :tada:\n```\n and `@Ann Lee *b*`")]
     [InlineData("&gt; quoted &amp;lt;\n• item", "> quoted &lt;\n- item")]
@@ -68,8 +72,9 @@ public sealed class ConverterTests : IDisposable
         Directory.Delete(_files.PathOf("slack"), recursive: true);
         WriteSlack("renamed", "\"U1\"");
         _files.Write("slack/renamed/2020-02-01.json", $"[{Slack(9, "U1", "reply", $",\"thread_ts\":\"{Ts(1)}\"")}]");
-        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack", "--users", users);
+        report = await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack", "--users", users);
 
+        Assert.Equal(1, (int?)report["changed"]!["kept-name"]);
         lines = await _files.ExportAsync("--prefix", "general");
         Assert.Equal(["remove", "", ""], lines[^3..].Select(line => $"{line["act"]}"));
         Assert.Equal(
@@ -81,6 +86,57 @@ public sealed class ConverterTests : IDisposable
             $"{lines.Single(line => line["room"] is not null)["members"]!.AsArray().Single()!["user"]}"
         );
     }
+
+    [Fact]
+    public async Task Deletions_forwards_buttons_canvases_and_purposes_are_kept_or_counted()
+    {
+        _files.Write("slack/channels.json", """[{"name":"a","topic":{"value":"One"},"purpose":{"value":"Two"}}]""");
+        _files.Write("slack/a/canvas_in_the_conversation.json", "[{}]");
+        const string Poll = """
+            ,"blocks":[{"type":"section","text":{"text":"Tea?"},"accessory":{"text":{"text":"Vote"}}},
+            {"type":"actions","elements":[{"text":{"text":"Close poll"}}]}]
+            """;
+        const string Forward = ""","attachments":[{"is_share":true,"author_name":"Bo","text":"words"}]""";
+        var deletion = $$""","subtype":"message_deleted","original_ts":"{{Ts(1)}}" """;
+        _files.Write("slack/a/2020-01-01.json", $"[{Slack(1, "U1", "secret")},{Slack(2, "U1", "", Poll)}]");
+        _files.Write("slack/a/2020-01-02.json", $"[{Slack(3, "U1", "see", Forward)},{Slack(4, "U1", "", deletion)}]");
+
+        var report = await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        Assert.Equal(["", "Tea?", "see\n> Bo:\n> words"], TextsOf(await _files.ExportAsync()));
+        Assert.Equal("""{"canvas":1,"edit-log":1}""", report["skipped"]!.ToJsonString());
+        Assert.Equal(1, (int?)report["changed"]!["purpose"]);
+    }
+
+    [Fact]
+    public async Task A_mapping_gives_names_and_the_report_shows_what_it_lacks()
+    {
+        WriteSlack("general", "\"U1\",\"U2\"");
+        _files.Write("slack/general/2020-01-01.json", $"[{Slack(1, "U2", "hi <@U1>")},{Slack(2, "U2", "again")}]");
+        Task<(int Code, string Said)> ImportAsync(string csv, params string[] flags) =>
+            _files.TryImportAsync(
+                _files.PathOf("slack"),
+                ["--format", "slack", "--users", _files.Write("u.csv", csv), .. flags]
+            );
+
+        var (_, mistyped) = await ImportAsync("bob@example.tset,bob\nal,ann", "--dry-run");
+        var (_, mixed) = await ImportAsync("al,ann\nbob;bob", "--dry-run");
+        await ImportAsync("Email,Id,UserName\nal,ann,Ann Lee");
+
+        Assert.Contains("Unmapped author: U2 = bob. Messages: 2.", mistyped, StringComparison.Ordinal);
+        Assert.Contains("The first: bob@example.tset", mistyped, StringComparison.Ordinal);
+        Assert.Contains("the columns are not separated by ','", mixed, StringComparison.Ordinal);
+        var lines = await _files.ExportAsync();
+        Assert.Equal(["hi @Ann Lee", "again"], TextsOf(lines));
+        Assert.Equal("Ann Lee", $"{lines.Single(line => $"{line["kind"]}{line["user"]}" == "userann")["name"]}");
+    }
+
+    [Fact]
+    public void Pictures_and_files_in_HTML_become_links() =>
+        Assert.Equal(
+            "https://a.test/1 b.pdf: https://a.test/2 [docs](https://a.test/3)",
+            LinkText.InMarkdown("""![](https://a.test/1) [b.pdf](https://a.test/2) [docs](https://a.test/3 "Title")""")
+        );
 
     [Fact]
     public async Task An_archived_channel_without_members_stays_readable_and_its_bots_get_their_names()

@@ -70,6 +70,8 @@ public sealed class HistoryTests(ITestOutputHelper output)
             var once = Guid.NewGuid();
             live.Add($"live {live.Count}");
             await TestNet.AnswerAsync(() => node.Rooms.SayAsync("lobby", "eve", live[^1], once));
+            // Bursts alternate with gaps, into which a batch must fit.
+            await Task.Delay(live.Count % 10 == 0 ? live.Count : 0);
         }
 
         Assert.Equal(old.Count, (await importing).Messages);
@@ -95,7 +97,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
         await node.Rooms.JoinAsync("lobby", "eve");
         await node.Rooms.SayAsync("lobby", "eve", "unread");
 
-        await files.ImportAsync(
+        var report = await files.ImportAsync(
             files.Archive(Room("lobby", State), Message(1, "ann", "first"), Message(2, "ann", "second"))
         );
 
@@ -103,6 +105,8 @@ public sealed class HistoryTests(ITestOutputHelper output)
         Assert.Equal("ours", (await node.Rooms.InfoAsync("lobby"))!.Topic);
         Assert.Empty(await node.Rooms.PinnedMessagesAsync("lobby"));
         Assert.Equal(1, (await node.Rooms.RoomsOfAsync("ann")).Single().Unread);
+        Assert.Equal(0, (await node.Rooms.RoomsOfAsync("eve")).Single().Unread);
+        Assert.Equal(1, (int?)report["changed"]!["kept-longer"]);
     }
 
     [Fact]

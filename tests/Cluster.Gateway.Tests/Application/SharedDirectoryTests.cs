@@ -75,6 +75,30 @@ public sealed class SharedDirectoryTests
         Assert.DoesNotContain("Ziggy", (await ann.AskAsync(2, AskForSam)).ToJsonString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_imported_author_without_an_account_has_a_name_unless_users_may_be_hidden(bool isShared)
+    {
+        await using var app = new TokenApp { OwnDirectory = new Staff(isShared) };
+        await app.StartedAsync();
+        var archive = Directory.CreateTempSubdirectory("actorcluster-names-");
+        File.WriteAllLines(
+            Path.Combine(archive.FullName, "history.jsonl"),
+            ["""{"kind":"archive","version":1}""", """{"kind":"user","user":"U5","name":"Dee"}""", """{"kind":"end"}"""]
+        );
+        await app.Get<History.IChatHistory>()
+            .ImportAsync(archive.FullName, cancel: TestContext.Current.CancellationToken);
+        archive.Delete(recursive: true);
+        await using var ann = await app.BrowserAsync(app.Token("Ann"));
+
+        var reply = await ann.AskAsync(1, """ "cmd":"users","users":["U5","U6"] """);
+
+        Assert.Equal(isShared ? ["Dee"] : [], reply["profiles"]!.AsArray().Select(one => $"{one!["displayName"]}"));
+        Assert.Equal(isShared ? """["U6"]""" : """["U5","U6"]""", reply["unknown"]!.ToJsonString());
+        Assert.Equal("UnknownUser", (string?)(await ann.AskAsync(2, """ "cmd":"join","direct":"U5" """))["code"]);
+    }
+
     /// <summary>It knows one user.</summary>
     private sealed class Staff(bool isShared) : IUserDirectory
     {

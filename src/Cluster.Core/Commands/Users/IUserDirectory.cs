@@ -20,9 +20,13 @@ public interface IUserDirectory
     /// </summary>
     /// <remarks>
     /// This saves most calls, because all clients of a room ask for the same users. It must be false if you hide users
-    /// from each other. A direct conversation, an invitation and a ban still ask <see cref="ResolveAsync"/>.
+    /// from each other. A direct conversation, an invitation and a ban still ask <see cref="ResolveAsync"/>. If it is
+    /// true, an id that the directory lacks, such as an imported author's, is shown with its stored display name.
     /// </remarks>
     bool IsSameForAllCallers => false;
+
+    /// <summary>Whether a name that is not resolved is unknown, and not merely hidden from the caller.</summary>
+    internal bool HidesNobody => IsSameForAllCallers;
 
     /// <summary>Resolves a name that a client has sent to a user id.</summary>
     /// <remarks>

@@ -25,6 +25,9 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
     /// <summary>Whether the application has registered a user directory.</summary>
     public bool IsUsed { get; } = ApplicationCalls.IsRegistered<IUserDirectory>(services);
 
+    /// <summary>The directory's <see cref="IUserDirectory.HidesNobody"/>; false until its first call.</summary>
+    public bool HidesNobody { get; private set; }
+
     public static Rejection Unknown(string name) => new("UnknownUser", $"There is no user '{name}'.");
 
     /// <summary>Returns the user id for each name. Names that match no user are left out.</summary>
@@ -114,6 +117,7 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
                     {
                         var directory = scope.GetRequiredService<IUserDirectory>();
                         _isShared = directory.IsSameForAllCallers;
+                        HidesNobody = directory.HidesNobody;
                         return ask(directory, cancel);
                     }
                 )

@@ -87,4 +87,7 @@ public sealed record HistoryImportOptions
     /// A key of <see cref="Users"/> that may be a table's heading, so that the source need not have it.
     /// </summary>
     internal string? Heading { get; init; }
+
+    /// <summary>The display names of users here, by their ids here. They replace those of the source.</summary>
+    internal IReadOnlyDictionary<string, string> Names { get; init; } = new Dictionary<string, string>();
 }

@@ -38,6 +38,10 @@ internal sealed record LeftOut(Reason Reason) : ArchiveRecord;
 internal sealed record ArchiveUser(string? User, string? Name) : ArchiveRecord
 {
     public IReadOnlyList<string>? Aliases { get; init; }
+
+    /// <summary>The user's name here, if the mapping has one. The import sets it before it reads on.</summary>
+    [JsonIgnore]
+    public string? NameHere { get; set; }
 }
 
 /// <summary>A member. <c>Since</c> and <c>Read</c> are ids of entries.</summary>

@@ -17,6 +17,9 @@ internal sealed class HistoryTally(IProgress<HistoryReport>? progress = null, bo
 
     public long Rooms { get; set; }
 
+    /// <summary>The notes that follow those on the reasons.</summary>
+    public List<string> Details { get; } = [];
+
     public void Count(SaidEvent message, int files)
     {
         _messages++;
@@ -64,7 +67,7 @@ internal sealed class HistoryTally(IProgress<HistoryReport>? progress = null, bo
             Files = _files,
             Skipped = CountsOf(isSkipped: true),
             Changed = CountsOf(isSkipped: false),
-            Notes = [.. _reasons.Keys.OrderByDescending(key => key.IsSkipped).Select(NoteOf)],
+            Notes = [.. _reasons.Keys.OrderByDescending(key => key.IsSkipped).Select(NoteOf), .. Details],
             NeedsAttention = _reasons.Keys.Any(key => key.Reason.NeedsAttention),
         };
 

@@ -27,6 +27,13 @@ internal sealed record Reason(string Name, string Text)
         "The export ends before what is already imported, so the room's members and topic were not updated."
     );
 
+    public static readonly Reason KeptName = new("kept-name", "The room keeps the name that its first import gave it.");
+
+    public static readonly Reason KeptLonger = new(
+        "kept-longer",
+        "These follow newer events of their room, so Cluster:Retention:JournalAge counts their age from those."
+    );
+
     public static readonly Reason ErasedUser = new("erased-user", "The user has been erased here.");
     public static readonly Reason ChangedHere = new("changed-here", "The same was changed here, which wins.");
     public static readonly Reason NoEffect = new("no-effect", "The event does not fit the room's state at its time.");

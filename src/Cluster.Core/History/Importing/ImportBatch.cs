@@ -68,6 +68,8 @@ internal sealed class ImportBatch(TargetRoom target, ImportLimits limits, int ev
         if (roomEvent is not SaidEvent message)
             return true;
         Tally.Count(message, kept.Files?.Count ?? 0);
+        if (target.Past.AtUnixMs - atUnixMs > TimeSpan.MillisecondsPerDay)
+            Tally.Change(Reason.KeptLonger, entry.Place);
         if (entry.Reply > 0 && message.Reply == 0)
             Tally.Change(Reason.NoMessage, entry.Place);
         return true;

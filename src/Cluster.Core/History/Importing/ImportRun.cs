@@ -123,6 +123,7 @@ internal sealed class ImportRun
             {
                 case ArchiveEntry entry when room is not null:
                     await room.AddAsync(check.Check(entry), cancel).ConfigureAwait(false);
+                    users.CountAuthor(entry);
                     break;
                 case ArchiveRoom next:
                     await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
@@ -130,7 +131,9 @@ internal sealed class ImportRun
                     room = await OpenAsync(check.Check(next)).ConfigureAwait(false);
                     break;
                 case ArchiveUser user:
-                    _names.Add((users.IdOf(user.User, user.Place, user.Aliases), DisplayNames.Clean(user.Name ?? "")));
+                    var id = users.IdOf(user.User, user.Place, user.Aliases);
+                    user.NameHere = Options.Names.GetValueOrDefault(id);
+                    _names.Add((id, DisplayNames.Clean(user.NameHere ?? user.Name ?? "")));
                     if (_names.Count == NamesPerCommit)
                         await WriteNamesAsync(cancel).ConfigureAwait(false);
                     break;
@@ -144,7 +147,7 @@ internal sealed class ImportRun
 
         await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
         await WriteNamesAsync(cancel).ConfigureAwait(false);
-        users.CountUnused(Options.Heading);
+        users.Finish(Options.Heading);
         return Tally.ToReport();
     }
 
@@ -163,8 +166,12 @@ internal sealed class ImportRun
             var earlier = await Imports.RoomsOfAsync(source).ConfigureAwait(false);
             if (earlier.Find(room => RoomKey.KindOf(room) == kind) is not { } found)
                 continue;
+            wanted = wanted with
+            {
+                Source = source,
+                Losses = found == key ? wanted.Losses : [.. wanted.Losses, Reason.KeptName],
+            };
             key = found;
-            wanted = wanted with { Source = source };
             break;
         }
 

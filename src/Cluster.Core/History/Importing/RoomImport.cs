@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
@@ -7,7 +8,6 @@ namespace ActorCluster.History;
 /// <summary>Imports one room's entries in batches, and then its state and read positions. Not thread-safe.</summary>
 internal sealed class RoomImport(ImportRun run, TargetRoom room)
 {
-    private const int ConflictsMax = 100;
     private const int StateRoundsMax = 1_000;
     private const int PendingCharactersMax = 1 << 19;
 
@@ -15,6 +15,9 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     /// A kill leaves a batch's files unattached for a day, during which they count against their users' limit.
     /// </summary>
     private const int PendingFilesMax = 10;
+
+    /// <summary>A batch must fit between two events of the room's users. It is tried for this long.</summary>
+    private static readonly TimeSpan s_conflictsMax = TimeSpan.FromMinutes(1);
 
     private readonly List<ArchiveEntry> _pending = [];
     private int _characters;
@@ -101,7 +104,7 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     /// <summary>Plans and commits one batch. Returns whether it had events.</summary>
     private async Task<bool> CommitAsync(Action<ImportBatch> plan, CancellationToken cancel)
     {
-        for (var conflicts = 0; conflicts < ConflictsMax; conflicts++)
+        for (var since = Stopwatch.StartNew(); since.Elapsed < s_conflictsMax; )
         {
             await run.BeforeBatchAsync(cancel).ConfigureAwait(false);
             if (Objection is not null)
@@ -137,7 +140,7 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
         );
     }
 
-    /// <summary>Never marks a message as read that was written here.</summary>
+    /// <summary>Never marks a message as read that somebody else has written here.</summary>
     private async Task SetReadPositionsAsync(CancellationToken cancel)
     {
         if (run.Writer is null)
@@ -145,7 +148,7 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
         var past = room.Past;
         var given = room.Wanted.Members!.ToDictionary(member => member.User, member => member.Read);
         var positions = (await run.Journal.Lists.ReadPositionsAsync(room.Key).ConfigureAwait(false))
-            .Where(known => known.Value >= past.LastOwnMessageSeq)
+            .Where(known => known.Value >= past.LastLocalMessageFor(known.Key))
             .Select(known =>
                 (
                     known.Key,

@@ -19,6 +19,8 @@ internal sealed class RoomPast(uint source)
     private readonly HashSet<string> _changedHere = new(StringComparer.Ordinal);
     private readonly HashSet<string> _imported = new(StringComparer.Ordinal);
 
+    private (string? User, long Seq, long SeqOfAnother) _lastLocal;
+
     /// <summary>The last event that was added.</summary>
     public long Seq { get; set; }
 
@@ -31,8 +33,8 @@ internal sealed class RoomPast(uint source)
     /// <summary>The last event that came from the source.</summary>
     public long LastImportedSeq { get; private set; }
 
-    /// <summary>The last message that did not come from the source.</summary>
-    public long LastOwnMessageSeq { get; private set; }
+    /// <summary>Returns the last message that came neither from the source nor from a user.</summary>
+    public long LastLocalMessageFor(string user) => _lastLocal.User == user ? _lastLocal.SeqOfAnother : _lastLocal.Seq;
 
     public void Add(StoredEvent stored, long seq)
     {
@@ -41,8 +43,8 @@ internal sealed class RoomPast(uint source)
         if (stored.Import is not { } mark || mark.Source != source)
         {
             _changedHere.UnionWith(ImpliedBy(stored.Event).Append(SubjectOf(stored.Event)).OfType<string>());
-            if (stored.Event is SaidEvent)
-                LastOwnMessageSeq = seq;
+            if (stored.Event is SaidEvent { User: var author })
+                _lastLocal = (author, seq, LastLocalMessageFor(author));
             return;
         }
 

@@ -5,6 +5,8 @@ namespace ActorCluster.History;
 /// <summary>Gives the users of an archive their ids here. Not thread-safe.</summary>
 internal sealed class UserMapping
 {
+    private const int ListedAuthorsMax = 100;
+
     private readonly IReadOnlyDictionary<string, string> _given;
     private readonly Dictionary<string, string> _keys = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> _unused;
@@ -12,6 +14,8 @@ internal sealed class UserMapping
 
     /// <summary>The new id of each user who was seen. It stays empty without a mapping.</summary>
     private readonly Dictionary<string, string> _ids = new(StringComparer.Ordinal);
+
+    private readonly Dictionary<string, (string Names, long Messages)> _unmapped = new(StringComparer.Ordinal);
 
     /// <exception cref="HistoryException">A new id is invalid.</exception>
     public UserMapping(IReadOnlyDictionary<string, string> given, HistoryTally tally)
@@ -46,14 +50,26 @@ internal sealed class UserMapping
         var key = names.FirstOrDefault(_given.ContainsKey)
             ?? names.Select(name => _keys.GetValueOrDefault(name)).FirstOrDefault(found => found is not null);
         if (key is null)
-            _tally.Change(Reason.Unmapped, new(string.Join(" = ", names)));
+            _unmapped[user] = (string.Join(" = ", names), 0);
         else
             _unused.Remove(key);
         return _ids[user] = key is null ? Validate(user, place) : _given[key];
     }
 
-    public void CountUnused(string? heading)
+    /// <summary>Counts an entry of the source, after <see cref="IdOf"/> has seen its user.</summary>
+    public void CountAuthor(ArchiveEntry entry)
     {
+        if (entry is { Kind: ArchiveEntry.Message, User: { } user } && _unmapped.TryGetValue(user, out var known))
+            _unmapped[user] = known with { Messages = known.Messages + 1 };
+    }
+
+    /// <summary>Reports the users whom the mapping or the source lacks.</summary>
+    public void Finish(string? heading)
+    {
+        var unmapped = _unmapped.Values.OrderByDescending(user => user.Messages).ToList();
+        unmapped.ForEach(user => _tally.Change(Reason.Unmapped, new(user.Names)));
+        foreach (var (names, messages) in unmapped.Where(user => user.Messages > 0).Take(ListedAuthorsMax))
+            _tally.Details.Add($"Unmapped author: {names}. Messages: {messages:N0}.");
         foreach (var key in _unused.Where(key => key != heading))
             _tally.Change(Reason.UnusedMapping, new(key));
     }

@@ -22,6 +22,8 @@ internal sealed class AccountDirectory(
     private readonly string _profiles = store.Address.Table("sample_profile");
     private readonly string _lookalikesSql = DisplayNameSkeletons.LookalikesSql(store.Address);
 
+    bool IUserDirectory.HidesNobody => true;
+
     public async ValueTask<string?> ResolveAsync(ClaimsPrincipal caller, string name, CancellationToken cancel)
     {
         if (AcceptsAnyName(caller))

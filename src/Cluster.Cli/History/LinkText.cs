@@ -1,0 +1,36 @@
+using System.Text.RegularExpressions;
+
+namespace ActorCluster.Cli.History;
+
+/// <summary>Writes links in the forms that the chat elements show as links. Pure.</summary>
+internal static partial class LinkText
+{
+    /// <summary>The elements reject a label that looks like an address, as a file's name does.</summary>
+    public static string Of(string? label, string url)
+    {
+        var address = url.Split(':', 2)[^1].TrimStart('/');
+        var isWeb = url.StartsWith("http", StringComparison.Ordinal);
+        var target = url.Replace(" ", "%20", StringComparison.Ordinal);
+        if (string.IsNullOrWhiteSpace(label) || label == url || label == address)
+            return isWeb ? target : label ?? address;
+        if (isWeb && IsShortFor(label, address))
+            return target;
+        return LooksLikeAddress().IsMatch(label) || !(isWeb || url.StartsWith("mailto:", StringComparison.Ordinal))
+            ? $"{label}: {target}"
+            : $"[{label.Replace('[', '(').Replace(']', ')')}]({target})";
+    }
+
+    /// <summary>Rewrites the links and pictures of another writer's Markdown.</summary>
+    public static string InMarkdown(string markdown) =>
+        MarkdownLink().Replace(markdown, link => Of(link.Groups["label"].Value, link.Groups["url"].Value));
+
+    private static bool IsShortFor(string label, string address) =>
+        label.Split('…') is [{ Length: > 0 } start, _, ..]
+        && address.Contains(start.Split("://")[^1], StringComparison.Ordinal);
+
+    [GeneratedRegex(@"://|[\p{L}\p{N}]\.\p{L}{2}")]
+    private static partial Regex LooksLikeAddress();
+
+    [GeneratedRegex("""!?\[(?<label>[^\[\]\n]*)\]\((?<url>https?://[^\s()]+)(?: "[^"\n]*")?\)""")]
+    private static partial Regex MarkdownLink();
+}
