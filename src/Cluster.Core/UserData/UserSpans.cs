@@ -119,7 +119,7 @@ internal sealed class UserSpans(StoreAddress store, StoreReader reader)
         return found;
     }
 
-    private static JournalProgress ProgressOf(StoreAddress store) => new(store, $"{Name}_state");
+    private static JournalProgress ProgressOf(StoreAddress store) => new(store, "ac_user_span_state");
 
     private static (int Bucket, byte[] Hash) KeyOf(string user)
     {

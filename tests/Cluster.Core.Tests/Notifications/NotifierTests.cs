@@ -100,7 +100,12 @@ public sealed class NotifierTests(ITestOutputHelper output)
             mayGoOn = new();
         FaultPoints.Inject(point =>
         {
-            if (point.Subject.Contains("told &", StringComparison.Ordinal) && !mayGoOn.IsSet)
+            // A step that has had to wait for its connection can be abandoned. Only one that has not holds its caller.
+            if (
+                point.Subject.Contains("told &", StringComparison.Ordinal)
+                && Environment.StackTrace.Contains("TaskRunner.StepAsync", StringComparison.Ordinal)
+                && !mayGoOn.IsSet
+            )
             {
                 isBlocked.Set();
                 mayGoOn.Wait(TimeSpan.FromMinutes(1));
