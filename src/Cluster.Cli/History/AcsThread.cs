@@ -14,15 +14,6 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
 {
     private const int FoldersMax = 4;
 
-    private static readonly ReverseMarkdown.Converter s_html = new(
-        new ReverseMarkdown.Config
-        {
-            GithubFlavored = true,
-            Tags = { Unknown = ReverseMarkdown.Config.UnknownTagsOption.Bypass },
-            Formatting = { RemoveComments = true },
-        }
-    );
-
     private readonly Dictionary<string, ArchiveUser> _users = new(StringComparer.Ordinal);
 
     /// <summary>The participants, each with the time from which they may read.</summary>
@@ -59,12 +50,6 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
         )
             ? at
             : default;
-
-    /// <summary>
-    /// Our Markdown ignores an underscore within a word, so an escape would only hide the word from a search.
-    /// </summary>
-    private static string MarkdownOf(string html) =>
-        LinkText.InMarkdown(s_html.Convert(html).Trim().Replace("\\_", "_", StringComparison.Ordinal));
 
     private static bool IsMessage(JsonElement json) => json.Text("sequenceId") is not null;
 
@@ -231,7 +216,9 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
             User = author,
             Text = string.Join(
                 '\n',
-                links.Prepend(json.Text("type") == "html" ? MarkdownOf(text) : text).Where(part => part.Length > 0)
+                links
+                    .Prepend(json.Text("type") == "html" ? HtmlText.ToMarkdown(text) : text)
+                    .Where(part => part.Length > 0)
             ),
             Data =
                 json.At("metadata") is { ValueKind: JsonValueKind.Object } data && data.GetPropertyCount() > 0

@@ -11,6 +11,10 @@ internal static partial class LinkText
         var address = url.Split(':', 2)[^1].TrimStart('/');
         var isWeb = url.StartsWith("http", StringComparison.Ordinal);
         var target = url.Replace(" ", "%20", StringComparison.Ordinal);
+
+        // The elements would take such a last character for the end of an emphasis.
+        if (isWeb && target[^1] is '_' or '*' or '~')
+            target = $"{target[..^1]}%{(int)target[^1]:X2}";
         if (string.IsNullOrWhiteSpace(label) || label == url || label == address)
             return isWeb ? target : label ?? address;
         if (isWeb && IsShortFor(label, address))
@@ -20,17 +24,10 @@ internal static partial class LinkText
             : $"[{label.Replace('[', '(').Replace(']', ')')}]({target})";
     }
 
-    /// <summary>Rewrites the links and pictures of another writer's Markdown.</summary>
-    public static string InMarkdown(string markdown) =>
-        MarkdownLink().Replace(markdown, link => Of(link.Groups["label"].Value, link.Groups["url"].Value));
-
     private static bool IsShortFor(string label, string address) =>
         label.Split('…') is [{ Length: > 0 } start, _, ..]
         && address.Contains(start.Split("://")[^1], StringComparison.Ordinal);
 
     [GeneratedRegex(@"://|[\p{L}\p{N}]\.\p{L}{2}")]
     private static partial Regex LooksLikeAddress();
-
-    [GeneratedRegex("""!?\[(?<label>[^\[\]\n]*)\]\((?<url>https?://[^\s()]+)(?: "[^"\n]*")?\)""")]
-    private static partial Regex MarkdownLink();
 }

@@ -37,6 +37,8 @@ internal sealed class SlackExport
             ? new SlackExport(folder).ReadAll()
             : throw folder.PlaceOf("").Error($"there is no {Channels}, so this is not an export of Slack.");
 
+    private static bool IsPublic(string list, JsonElement channel) => list == Channels && !channel.Is("is_private");
+
     private IEnumerable<ArchiveRecord> ReadAll()
     {
         foreach (var list in (string[])[Users, "org_users.json"])
@@ -50,10 +52,11 @@ internal sealed class SlackExport
         }
 
         var channels = s_lists.SelectMany(list => ItemsOf(list).Select(json => (List: list, Json: json))).ToList();
-        foreach (var (_, json) in channels)
+        foreach (var (list, json) in channels)
         {
+            // A message that refers to a private channel may be read by those who must not know its name.
             if (json.Text("id") is { } id && json.Text("name") is { } name)
-                _names[id] = name;
+                _names[id] = IsPublic(list, json) ? name : "private-channel";
         }
 
         foreach (var path in _folder.Paths(FoldersMax).Where(path => path.EndsWith(Canvas, StringComparison.Ordinal)))
@@ -137,7 +140,7 @@ internal sealed class SlackExport
         if (list == Conversations && users.Count is 1 or 2)
             return room with { Direct = users };
         var isGroup = list is GroupConversations or Conversations;
-        var isPublic = list == Channels && !json.Is("is_private");
+        var isPublic = IsPublic(list, json);
         var (topic, purpose) = (json.Text("topic", "value"), json.Text("purpose", "value"));
         return room with
         {

@@ -129,19 +129,27 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         return $"> {lines.Replace("\n", "\n> ", StringComparison.Ordinal)}";
     }
 
+    private string BodyOf(SlackText markup, string? own)
+    {
+        var blocks = Json.Items("blocks").ToList();
+        var rich = new SlackRichText(markup, own ?? "");
+        var shown = Lines(
+            blocks.Select(block => IsRich(block) ? rich.ToMarkdown(block) : markup.ToMarkdown(Lines(TextsIn(block))))
+        );
+        if (shown.Length > 0 && blocks.Exists(IsRich))
+            return shown;
+
+        // An application's text is a summary of its blocks, which may or may not repeat it.
+        var summary = markup.ToMarkdown(own ?? "");
+        return shown.Contains(summary, StringComparison.Ordinal) ? shown : Lines([summary, shown]);
+
+        static bool IsRich(JsonElement block) => block.Text("type") == "rich_text";
+    }
+
     private string ContentOf(SlackText markup, List<Reason> losses)
     {
-        // A person's blocks repeat the text. For an application, the text is only a summary of its blocks.
         var own = Json.Text("text");
-        var blocks = Lines(
-            Json.Items("blocks").Where(block => own is null || block.Text("type") != "rich_text").SelectMany(TextsIn)
-        );
-        List<string> parts =
-        [
-            markup.ToMarkdown(
-                own is null || blocks.Contains(own, StringComparison.Ordinal) ? blocks : Lines([own, blocks])
-            ),
-        ];
+        List<string> parts = [BodyOf(markup, own)];
         foreach (var attachment in Json.Items("attachments"))
         {
             var isShared = attachment.Is("is_share");

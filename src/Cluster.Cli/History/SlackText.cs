@@ -6,6 +6,11 @@ namespace ActorCluster.Cli.History;
 /// <param name="names">The names of users and channels, by their ids.</param>
 internal sealed partial class SlackText(IReadOnlyDictionary<string, string> names)
 {
+    /// <summary>Some exports leave typed angle brackets unescaped, so only Slack's own forms count.</summary>
+    private const string Tag =
+        @"<(?<tag>(?:[@\#][\w.-]+|!(?:here|channel|everyone|group|\w+\^[^<>|\n]+)|[a-z][a-z0-9+.-]*:[^<>|\s:][^<>|\n]*)"
+        + @"(?:\|[^<>\n]*)?)>";
+
     public static string Unescape(string text) =>
         text.Replace("&lt;", "<", StringComparison.Ordinal)
             .Replace("&gt;", ">", StringComparison.Ordinal)
@@ -46,7 +51,7 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
         };
     }
 
-    private string InCode(string code) => Tags().Replace(code, tag => TagOf(tag.Groups[1].Value, isPlain: true));
+    private string InCode(string code) => Tags().Replace(code, tag => TagOf(tag.Groups["tag"].Value, isPlain: true));
 
     private string TagOf(string tag, bool isPlain)
     {
@@ -57,19 +62,19 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             ['@', .. var user] => $"@{names.GetValueOrDefault(user) ?? label ?? user}",
             ['#', .. var channel] => $"#{names.GetValueOrDefault(channel) ?? label ?? channel}",
             "!here" or "!channel" or "!everyone" => $"@{parts[0][1..]}",
-            ['!', .. var special] => label ?? $"@{special}",
+            ['!', .. var special] => label ?? $"@{special.Split('^')[^1]}",
             var url => isPlain ? label ?? url : LinkText.Of(label, url),
         };
     }
 
-    [GeneratedRegex("<([^<>\n]{1,4000})>")]
+    [GeneratedRegex(Tag, RegexOptions.ExplicitCapture)]
     private static partial Regex Tags();
 
     [GeneratedRegex(
-        """
+        $$"""
             ```(?<block>(?s:.+?))```
             | `[^`\n]+`
-            | <(?<tag>[^<>\n]{1,4000})>
+            | {{Tag}}
             | :(?<emoji>[a-z0-9_+'-]{1,80}(?:::skin-tone-[2-6])?):
             | (?<![\w*])\*(?=[^\s*])[^*\n`]*(?<=\S)\*(?![\w*])
             | (?<![\w~])~(?=[^\s~])[^~\n`]*(?<=\S)~(?![\w~])

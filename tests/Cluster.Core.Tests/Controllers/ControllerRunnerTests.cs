@@ -7,6 +7,7 @@ using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -53,22 +54,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         await _place.BootstrapAsync("c1", "", "mark");
         await _place.MarkUpAsync("c1", "mark");
         await _rows.RegisterHostAsync("c", 1);
-        var setup = new ControllerSetup(new ControllerPlan("c", [], SingletonMode.Sticky), services =>
-            services.GetRequiredService<Script>()
-        );
-        _seat = new ControllerRunner(
-            setup,
-            s_times with
-            {
-                Clock = _clock,
-            },
-            _rows,
-            s_ann,
-            _services.GetRequiredService<IServiceScopeFactory>(),
-            () => { },
-            _ => { },
-            NullLogger.Instance
-        );
+        _seat = NewRunner(mayOutliveTerm: false);
     }
 
     public async Task DisposeAsync()
@@ -113,6 +99,41 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         Assert.Equal(2, (await RowAsync()).Token);
     }
 
+    [Theory]
+    [InlineData(false, "the process ends")]
+    [InlineData(true, "1109")]
+    public async Task Work_that_outlives_its_term_ends_the_process_unless_that_is_safe(bool isSafe, string expected)
+    {
+        var mayEnd = new TaskCompletionSource();
+        Seen.Hangs = mayEnd.Task;
+        _seat = NewRunner(isSafe);
+        await UntilAsync(() => Seen.Terms.Count == 1);
+
+        _clock.Advance(s_times.TermDuration);
+
+        var outcome = await Seen.Outlived.Task.WaitAsync(TimeSpan.FromMinutes(1));
+        mayEnd.SetResult();
+        Assert.Equal(expected, outcome);
+    }
+
+    private ControllerRunner NewRunner(bool mayOutliveTerm) =>
+        new(
+            new(new ControllerPlan("c", [], SingletonMode.Sticky), services => services.GetRequiredService<Script>())
+            {
+                MayOutliveTerm = mayOutliveTerm,
+            },
+            s_times with
+            {
+                Clock = _clock,
+            },
+            _rows,
+            s_ann,
+            _services.GetRequiredService<IServiceScopeFactory>(),
+            () => { },
+            _ => Seen.Outlived.TrySetResult("the process ends"),
+            Seen
+        );
+
     private async Task<ControllerRow> RowAsync() => (await _rows.ReadAsync()).Single();
 
     /// <summary>Looks as the loop of a node does.</summary>
@@ -130,11 +151,32 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
     }
 
     /// <summary>What happens to the work, and what it saw.</summary>
-    private sealed class Course
+    private sealed class Course : ILogger
     {
+        public Task? Hangs { get; set; }
+
+        public TaskCompletionSource<string> Outlived { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
         public long FailsIn { get; set; }
 
         public ConcurrentQueue<(Script Work, ControllerTerm Term)> Terms { get; } = new();
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
+        {
+            if (formatter(state, exception).Contains("has outlived term", StringComparison.Ordinal))
+                Outlived.TrySetResult($"{eventId.Id}");
+        }
     }
 
     private sealed class Script(Course course) : IController
@@ -144,7 +186,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             course.Terms.Enqueue((this, term));
             return term.Token == course.FailsIn
                 ? throw new InvalidOperationException("It fails.")
-                : Task.Delay(Timeout.Infinite, stop);
+                : course.Hangs ?? Task.Delay(Timeout.Infinite, stop);
         }
     }
 }

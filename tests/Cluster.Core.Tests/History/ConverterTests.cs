@@ -23,6 +23,10 @@ public sealed class ConverterTests : IDisposable
         "<https://a.test/b/c|a.test/…/c> <https://a.test/1|report.pdf>",
         "https://a.test/b/c report.pdf: https://a.test/1"
     )]
+    [InlineData(
+        "<10 and > 2 <!DOCTYPE html> `<NAME>` <https://a.test/b_>",
+        "<10 and > 2 <!DOCTYPE html> `<NAME>` https://a.test/b%5F"
+    )]
     [InlineData(":+1::skin-tone-3: :tada: :party_blob: 10:30:00", "👍🏼 🎉 :party_blob: 10:30:00")]
     [InlineData("see ```*a* &lt; :tada:``` and `<@U1> *b*`", "see \n```\n*a* < :tada:\n```\n and `@Ann Lee *b*`")]
     [InlineData("&gt; quoted &amp;lt;\n• item", "> quoted &lt;\n- item")]
@@ -131,12 +135,67 @@ public sealed class ConverterTests : IDisposable
         Assert.Equal("Ann Lee", $"{lines.Single(line => $"{line["kind"]}{line["user"]}" == "userann")["name"]}");
     }
 
+    [Theory]
+    [InlineData("<p>List&lt;int&gt; -&gt; 2*3 a_b [c] \\* &amp;lt;</p>", "List<int> -> 2*3 a_b [c] \\* &lt;")]
+    [InlineData("<code>a &lt; *b*</code> <b>it's</b>", "`a < *b*` **it's**")]
+    [InlineData(
+        "<img src='https://a.test/a_b'> <img src=''>",
+        "https://a.test/a_b (A picture, which the export lacks)"
+    )]
+    [InlineData("<a href='https://a.test/2'>b.pdf</a>", "b.pdf: https://a.test/2")]
+    [InlineData("<a href='https://a.test/3?a=1&amp;b' title='T'>docs</a>", "[docs](https://a.test/3?a=1&b)")]
+    public void HTML_becomes_what_the_elements_show(string html, string ours) =>
+        Assert.Equal(ours, HtmlText.ToMarkdown(html));
+
     [Fact]
-    public void Pictures_and_files_in_HTML_become_links() =>
-        Assert.Equal(
-            "https://a.test/1 b.pdf: https://a.test/2 [docs](https://a.test/3)",
-            LinkText.InMarkdown("""![](https://a.test/1) [b.pdf](https://a.test/2) [docs](https://a.test/3 "Title")""")
+    public async Task Rich_text_wins_over_a_message_s_text_and_no_private_channel_is_named()
+    {
+        WriteSlack("general", "\"U1\"");
+        _files.Write("slack/groups.json", """[{"id":"G1","name":"layoffs","members":["U1"]}]""");
+        const string Blocks = """
+            ,"blocks":[{"type":"rich_text","elements":[
+              {"type":"rich_text_section","elements":[{"type":"text","text":"I","style":{"bold":true}},
+                {"type":"text","text":"nter <a> &lt; "},{"type":"text","text":"both ","style":{"bold":true,"italic":true}},
+                {"type":"text","text":"x","style":{"code":true}},{"type":"text","text":" "},{"type":"user","user_id":"U2"},
+                {"type":"text","text":" "},{"type":"channel","channel_id":"G1"},{"type":"text","text":" "},
+                {"type":"usergroup","usergroup_id":"S1"},{"type":"emoji","name":"+1","skin_tone":3},{"type":"text","text":"\n"}]},
+              {"type":"rich_text_list","style":"ordered","offset":1,"elements":[{"type":"rich_text_section","elements":[
+                {"type":"link","url":"https://a.test","text":"docs","style":{"bold":true}}]}]},
+              {"type":"rich_text_quote","elements":[{"type":"text","text":"a\nb"}]},
+              {"type":"rich_text_preformatted","elements":[{"type":"text","text":"stats <NAME>"}]}]}]
+            """;
+        _files.Write(
+            "slack/general/2020-01-01.json",
+            $"[{Slack(1, "U1", "Placeholder <!subteam^S1|@ops>", Blocks)},{Slack(2, "U1", "<#G1|>")}]"
         );
+
+        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        Assert.Equal(
+            [
+                "Inter <a> &lt; **_both_** `x` @bob #private-channel @ops👍🏼\n2. [docs](https://a.test)\n> a\n> b\n```\nstats <NAME>\n```",
+                "#private-channel",
+            ],
+            TextsOf(await _files.ExportAsync())
+        );
+    }
+
+    [Fact]
+    public async Task A_channel_that_has_become_private_and_an_older_export_need_a_decision()
+    {
+        WriteSlack("general", "\"U1\"");
+        _files.Write("slack/general/2020-01-02.json", $"[{Slack(2, "U1", "later")}]");
+        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        _files.Write("slack/general/2020-01-01.json", $"[{Slack(1, "U1", "earlier")}]");
+        var older = await _files.TryImportAsync(_files.PathOf("slack"), "--format", "slack");
+        File.Move(_files.PathOf("slack/channels.json"), _files.PathOf("slack/groups.json"));
+        var hidden = await _files.TryImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        Assert.Equal((1, 1), (older.Code, hidden.Code));
+        Assert.Contains("before-imported: 1", older.Said, StringComparison.Ordinal);
+        Assert.Contains("other-kind: 1", hidden.Said, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task An_archived_channel_without_members_stays_readable_and_its_bots_get_their_names()

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorCluster.Common;
 using ActorCluster.Events;
 using ActorCluster.Notifications;
 using ActorCluster.Tests.Hosting;
@@ -90,50 +89,6 @@ public sealed class NotifierTests(ITestOutputHelper output)
                     ),
                 found => found == events
             );
-    }
-
-    [Fact]
-    public async Task A_read_that_blocks_its_thread_beyond_the_term_does_not_end_the_process()
-    {
-        using var inbox = new Inbox();
-        using ManualResetEventSlim isBlocked = new(),
-            mayGoOn = new();
-        FaultPoints.Inject(point =>
-        {
-            // A step that has had to wait for its connection can be abandoned. Only one that has not holds its caller.
-            if (
-                point.Subject.Contains("told &", StringComparison.Ordinal)
-                && Environment.StackTrace.Contains("TaskRunner.StepAsync", StringComparison.Ordinal)
-                && !mayGoOn.IsSet
-            )
-            {
-                isBlocked.Set();
-                mayGoOn.Wait(TimeSpan.FromMinutes(1));
-            }
-            return null;
-        });
-        await using var net = new TestNet(output)
-        {
-            Settings = (_, options) =>
-                options.Notify = new()
-                {
-                    Gather = TimeSpan.FromSeconds(0.2),
-                    Webhook = { Url = inbox.Url, Secret = Secret },
-                },
-        };
-        var ann = (await net.StartInOrderAsync("ann"))[0];
-        await TestNet.UntilAsync("the notifier reads", () => isBlocked.IsSet);
-
-        ann.CutStore();
-        await net.NotedAsync("has outlived term");
-        mayGoOn.Set();
-        ann.HealStore();
-
-        await TestNet.UntilAsync(
-            "the next term sends",
-            () => inbox.Posts,
-            posts => posts.Any(post => post.Body.Contains("ann has joined", StringComparison.Ordinal))
-        );
     }
 
     [Fact]

@@ -11,7 +11,18 @@ internal sealed record Reason(string Name, string Text)
         "before-imported",
         "An earlier import has added newer ones, and a room grows only at its end. "
             + "To get them, delete the room and import the oldest export first."
-    );
+    )
+    {
+        NeedsAttention = true,
+    };
+
+    public static readonly Reason OtherKind = new(
+        "other-kind",
+        "The original has become public or private since an earlier import, so it now has two rooms here. Delete the older."
+    )
+    {
+        NeedsAttention = true,
+    };
 
     public static readonly Reason RoomExists = new(
         "room-exists",

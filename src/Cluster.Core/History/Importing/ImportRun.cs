@@ -165,7 +165,12 @@ internal sealed class ImportRun
         {
             var earlier = await Imports.RoomsOfAsync(source).ConfigureAwait(false);
             if (earlier.Find(room => RoomKey.KindOf(room) == kind) is not { } found)
+            {
+                if (earlier.Count > 0)
+                    wanted = wanted with { Losses = [.. wanted.Losses.Union([Reason.OtherKind])] };
                 continue;
+            }
+
             wanted = wanted with
             {
                 Source = source,
