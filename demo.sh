@@ -4,7 +4,7 @@ set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
 
 if ! command -v dotnet >/dev/null 2>&1; then
-  echo "demo: dotnet is not on the PATH; install the .NET 10 SDK." >&2
+  echo "demo: dotnet is not on the PATH; install the .NET 11 SDK." >&2
   exit 2
 fi
 
@@ -23,5 +23,5 @@ rm -f "$log"
 trap - EXIT
 
 # The driver keeps the caller's folder, so relative paths mean what they say.
-exec dotnet "$root/tests/apps/Cluster.Demo/bin/Release/net10.0/Cluster.Demo.dll" \
-  --sample "$root/src/Cluster.Sample/bin/Release/net10.0/Cluster.Sample.dll" "$@"
+exec dotnet "$root/tests/apps/Cluster.Demo/bin/Release/net11.0/Cluster.Demo.dll" \
+  --sample "$root/src/Cluster.Sample/bin/Release/net11.0/Cluster.Sample.dll" "$@"

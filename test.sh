@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds everything, runs tests, and ends with "N passed, N failed".
 #
-#   ./test.sh                  The first tier: every package on SQLite. It needs only the .NET 10 SDK. --quick is the same.
+#   ./test.sh                  The first tier: every package on SQLite. It needs only the .NET 11 SDK. --quick is the same.
 #   ./test.sh --system         The system tests: PostgreSQL, browsers, media, balancers, namespaces, the packed examples, real time limits
 #                              and the linters. They need Linux and root or sudo. What is missing is installed, after saying so.
 #   ./test.sh --all            Both tiers.
@@ -36,7 +36,7 @@ while [ $# -gt 0 ] && [ "$tier" != nemesis ]; do
   esac
   shift
 done
-command -v dotnet >/dev/null 2>&1 || fail "dotnet is not on the PATH; install the .NET 10 SDK."
+command -v dotnet >/dev/null 2>&1 || fail "dotnet is not on the PATH; install the .NET 11 SDK."
 
 prepare_system() { # groups of tests/install.sh
   [ "$(uname)" = Linux ] || fail "these tests need Linux; ./test.sh without arguments runs on any system."
@@ -95,14 +95,13 @@ system_tier() {
   # The linters get the time in which the tests wait.
   nice -n 19 tests/lint.sh >"$logs/lint" 2>&1 &
   lint=$! background="$background $!"
-  for name in Client Providers Gateway; do run_tests $name "$system"; done
-  # Both mostly wait for their nodes' timers.
-  say "Cluster.Core.Tests and Cluster.MultiNode.Tests"
-  start_tests Core "$system" 2 &
-  local core=$!
+  # These mostly wait for their nodes' timers. MultiNode takes as long as all the others.
+  say "The projects' system tests"
+  for name in Core Gateway Client Providers; do start_tests $name "$system"; done &
+  local others=$!
   start_tests MultiNode "$system"
-  wait $core
-  for name in Core MultiNode; do count_tests $name; done
+  wait $others
+  for name in Client Providers Gateway Core MultiNode; do count_tests $name; done
   if [ -n "$media" ]; then run_tests Media "$system"; else say "Cluster.Media.Tests: left out, by --without-media"; fi
   say "The linters"
   wait $lint
@@ -134,6 +133,8 @@ the packed examples, real time limits, and the linters."
     for name in Gateway Core MultiNode Media; do run_tests $name Duration=long; done
     say "The README in a fresh clone, the template, Aspire and Blazor WebAssembly"
     run_script tests/packages/run.sh --long
+    say "A removal of 10,000 messages, while a node is killed"
+    run_script tests/browser/run.sh --long
     say "The Helm chart, on a Kubernetes API server"
     run_script tests/helm.sh
     rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
@@ -151,8 +152,14 @@ the packed examples, real time limits, and the linters."
     finish
     ;;
   nemesis)
+    if [[ " $* " = *" --scenario cells "* ]]; then # It runs the example, from the packages.
+      prepare_system faults system media >&2
+      dotnet build ActorCluster.sln -c Release -v quiet --nologo >&2 || fail "the build failed."
+      tests/packages/run.sh --long cells | grep '^{'
+      exit "${PIPESTATUS[0]}"
+    fi
     prepare_system faults $([[ " $* " != *" replicas "* ]] || echo kubernetes) >&2
     dotnet build tests/Cluster.MultiNode.Tests -c Release -v quiet --nologo >&2 || fail "the build failed."
-    dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
+    dotnet tests/Cluster.MultiNode.Tests/bin/Release/net11.0/Cluster.MultiNode.Tests.dll nemesis "$@"
     ;;
 esac

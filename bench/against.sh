@@ -18,7 +18,7 @@ case ${1:-} in --sample | --template) serves=${1#--}; shift ;; esac
 commit=$(git -C "$root" rev-parse --short --verify "$1^{commit}") rounds=$2
 shift 2
 other=${TMPDIR:-/tmp}/actorcluster-bench-$(id -u)-$commit
-bin=bench/Cluster.Bench/bin/Release/net10.0
+bin=bench/Cluster.Bench/bin/Release/net11.0
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
 build() { dotnet build "$1/bench/Cluster.Bench" -c Release -v quiet --nologo -p:RunAnalyzers=false >&2; }
@@ -41,7 +41,7 @@ median() { sort -g | awk '{v[NR] = $1} END {printf "%.6g", (v[int((NR + 1) / 2)]
 if [ ! -O "$other/built" ]; then
   rm -rf "$other"
   mkdir "$other"
-  git -C "$root" archive "$commit" | tar -x -C "$other"
+  "$root/build/unpack.sh" "$commit" "$other"
   build "$other"
   touch "$other/built"
 fi

@@ -8,7 +8,8 @@ trap 'rm -rf "$work"' EXIT
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 RunAnalyzers=false NuGetAudit=false
 cd "$work"
 {
-  for name in Gateway AI Templates Core Runtime; do
+  for name in Gateway AI WebPush Templates Core Runtime; do
+    [ -d "$tree/src/Cluster.$name" ] || continue # An older tree lacks some.
     dotnet pack "$tree/src/Cluster.$name" -c Release -o feed -v quiet
   done
   dotnet new install "$work"/feed/ActorCluster.Templates.*.nupkg --debug:custom-hive "$work/hive" >/dev/null

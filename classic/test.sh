@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds everything, checks the formatting, tries every benchmark, runs every test, and ends with "N passed, N failed". Needs the .NET 10 SDK; installs the rest.
+# Builds everything, checks the formatting, tries every benchmark, runs every test, and ends with "N passed, N failed". Needs the .NET 11 SDK; installs the rest.
 # ./test.sh --nemesis 20m [--nodes 3] [--seed S] [--json]: faults on real processes and networks for so long, instead of the tests; docs/reliability.md.
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -9,7 +9,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI=true
 say() { printf '\n== %s (%s s)\n' "$1" "$SECONDS"; }
 fail() { echo "test: $1" >&2; exit 1; }
 
-command -v dotnet >/dev/null 2>&1 || fail "dotnet is not on the PATH; install the .NET 10 SDK."
+command -v dotnet >/dev/null 2>&1 || fail "dotnet is not on the PATH; install the .NET 11 SDK."
 install() { # what, package, why
   say "Installing $1: $3"
   if [ "$(id -u)" = 0 ]; then as_root=""; elif command -v sudo >/dev/null 2>&1; then as_root="sudo"; else fail "$1 is missing; install it: apt-get install $2"; fi
@@ -26,7 +26,7 @@ if [ "$(id -u)" = 0 ] && ! command -v tcc >/dev/null 2>&1 && ! command -v cc >/d
 if [ "${1:-}" = --nemesis ]; then
   shift
   dotnet build tests/Cluster.MultiNode.Tests -c Release -v quiet --nologo >&2 || fail "the build failed."
-  exec dotnet tests/Cluster.MultiNode.Tests/bin/Release/net10.0/Cluster.MultiNode.Tests.dll nemesis "$@"
+  exec dotnet tests/Cluster.MultiNode.Tests/bin/Release/net11.0/Cluster.MultiNode.Tests.dll nemesis "$@"
 fi
 
 say "Build"
@@ -41,7 +41,7 @@ trap 'rm -rf "$results"' EXIT
 passed=0 failed=0
 
 say "Benchmarks: each once, small and without thresholds, so that none is found broken on the day it is wanted"
-bench="dotnet bench/Cluster.Bench/bin/Release/net10.0/Cluster.Bench.dll"
+bench="dotnet bench/Cluster.Bench/bin/Release/net11.0/Cluster.Bench.dll"
 rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
 for row in $rows; do
   case $row in gateway) size="--callers 50" ;; rehome*) size="--entities 2000" ;; *) size="" ;; esac
@@ -61,7 +61,7 @@ for project in tests/*/*.csproj; do
   # A skipped test counts as failed: what cannot run says so and fails.
   # What the simulator met, and at which seed it found each planted bug, is worth reading on a good day too.
   case $name in *Simulation*) shown="-showLiveOutput" ;; *) shown="" ;; esac
-  timeout --kill-after=30 900 dotnet "tests/$name/bin/Release/net10.0/$name.dll" -failSkips -noLogo -noColor $shown -xml "$results/$name.xml"
+  timeout --kill-after=30 900 dotnet "tests/$name/bin/Release/net11.0/$name.dll" -failSkips -noLogo -noColor $shown -xml "$results/$name.xml"
   code=$?
   if [ -s "$results/$name.xml" ]; then
     read -r p f < <(sed -n 's/.*<assembly [^>]*passed="\([0-9]*\)"[^>]*failed="\([0-9]*\)".*/\1 \2/p; s/.*<assembly [^>]*failed="\([0-9]*\)"[^>]*passed="\([0-9]*\)".*/\2 \1/p' "$results/$name.xml" | head -n 1)

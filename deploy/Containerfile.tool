@@ -1,6 +1,6 @@
 # The command-line tool with PostgreSQL's client programs. Give your server's major version. See docs/kubernetes.md.
 # docker build -f deploy/Containerfile.tool --build-arg POSTGRES=18 -t actorcluster-tool .
-ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
+ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0
 ARG POSTGRES=18
 
 FROM $SDK AS build

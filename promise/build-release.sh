@@ -11,7 +11,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 if [ ! -O "$checkout/built" ]; then
   rm -rf "$checkout"
   mkdir -m 755 "$checkout"
-  git -C "$here/.." archive "$commit" | tar -x -C "$checkout"
+  "$here/../build/unpack.sh" "$commit" "$checkout"
   set -- Cluster.Sample "$@"
 fi
 for project; do

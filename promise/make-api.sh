@@ -9,12 +9,12 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
 build=$(mktemp -d)
 trap 'rm -rf "$build"' EXIT
-git -C "$root" archive "$commit" | tar -x -C "$build"
+"$root/build/unpack.sh" "$commit" "$build"
 dotnet build "$here/Programs" -c Release -v quiet --nologo
 for project in $(grep -l '<IsPackable>true' "$build"/src/*/*.csproj | xargs grep -L '<PackAsTool>true'); do
   # With all that it needs beside it, or its members cannot be read.
   dotnet build "$project" -c Release -v quiet --nologo -p:CopyLocalLockFileAssemblies=true
   name=$(sed -n 's|.*<AssemblyName>\(.*\)</AssemblyName>.*|\1|p' "$project")
-  dotnet "$here/Programs/bin/Release/net10.0/Promise.Programs.dll" write-api "$here/api/$commit" "$(dirname -- "$project")/bin/Release/net10.0/$name.dll"
+  dotnet "$here/Programs/bin/Release/net11.0/Promise.Programs.dll" write-api "$here/api/$commit" "$(dirname -- "$project")/bin/Release/net11.0/$name.dll"
 done
 wc -l "$here/api/$commit"/*

@@ -10,8 +10,8 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
 build=$(mktemp -d)
 trap 'rm -rf "$build"' EXIT
-git -C "$root" archive "$commit" | tar -x -C "$build"
+"$root/build/unpack.sh" "$commit" "$build"
 dotnet build "$build/$project" -c Release -v quiet --nologo
 dotnet build "$here/Programs" -c Release -v quiet --nologo
-dotnet "$here/Programs/bin/Release/net10.0/Promise.Programs.dll" write-stores "$build/$project/bin/Release/net10.0/Cluster.Sample.dll" "$here/stores/$commit"
+dotnet "$here/Programs/bin/Release/net11.0/Promise.Programs.dll" write-stores "$build/$project/bin/Release/net11.0/Cluster.Sample.dll" "$here/stores/$commit"
 du -ah "$here/stores/$commit"

@@ -11,7 +11,7 @@ if [ -e "$release" ]; then
 fi
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 checkout=$("$here/build-release.sh" "$commit" Cluster.Cli)
-out=bin/Release/net10.0
+out=bin/Release/net11.0
 
 # Builds a project of this folder against the release's source.
 build_there() { # folder, arguments

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 10 SDK, PostgreSQL's programs, Node.js and npm.
+# Holds this build to what released ones promised, and ends with "N passed, N failed". Needs the .NET 11 SDK, PostgreSQL's programs, Node.js and npm.
 # ./run.sh --beside: instead builds each release from the repository's history, and runs it in one cluster with this build.
 set -u
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd) || exit 2
@@ -14,7 +14,7 @@ fi
 
 "$here/../tests/browser/install.sh" || { echo "0 passed, 1 failed"; exit 1; } # The hooks import React.
 
-out=bin/Release/net10.0
+out=bin/Release/net11.0
 classic=$(dirname -- "$here")/classic/src
 sample=$classic/Cluster.Sample/$out/Cluster.Sample.dll
 successor=$(dirname -- "$here")/src/Cluster.Sample/$out/Cluster.Sample.dll

@@ -35,8 +35,9 @@ for group; do
       need gcc "a small library gives nodes wrong clocks" cc tcc
       ;;
     system)
-      need nodejs "the browser client is tested in it" node
-      need npm "it packs the browser SDK, and installs the tools that check it" npm
+      # Debian's Node.js is too old.
+      [ "$(node -p 'parseInt(process.versions.node) >= 26' 2>/dev/null)" = true ] && command -v npm >/dev/null ||
+        { echo "install: The browser client is tested in Node.js. Install version 26 with npm, and run the tests again." >&2; exit 1; }
       need haproxy "its file in deploy/ is run before three nodes" haproxy
       need nginx "its file in deploy/ is run before three nodes" nginx
       need pgbouncer "nodes are run through it" pgbouncer

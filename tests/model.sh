@@ -8,7 +8,7 @@ build_model() { # the root of a tree
 }
 
 run_model() { # the root of a tree, and the beginning of the test's name
-  MODEL_LINGER=${MODEL_LINGER:-1} dotnet "$1/tests/Cluster.Gateway.Tests/bin/Release/net10.0/Cluster.Gateway.Tests.dll" \
+  MODEL_LINGER=${MODEL_LINGER:-1} dotnet "$1/tests/Cluster.Gateway.Tests/bin/Release/net11.0/Cluster.Gateway.Tests.dll" \
     -noLogo -noColor -showLiveOutput -method "*.AccessModelTests.$2*" >"$logs/model" 2>&1
 }
 

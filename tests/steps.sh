@@ -26,7 +26,7 @@ build() { # the solution, or a filter of it
 start_tests() { # project, filter, tests at a time for each core
   local began=$SECONDS first=()
   [ "$2" != Needs=None ] || first=(-e ACTORCLUSTER_TEST_TIER=first)
-  dotnet test "tests/Cluster.$1.Tests/bin/Release/net10.0/Cluster.$1.Tests.dll" --nologo --logger "console;verbosity=normal" --filter "$2" \
+  dotnet test "tests/Cluster.$1.Tests/bin/Release/net11.0/Cluster.$1.Tests.dll" --nologo --logger "console;verbosity=normal" --filter "$2" \
     ${first[@]+"${first[@]}"} -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) "xUnit.MaxParallelThreads=${3:-2}x" 2>&1 |
     tr -d '\r' >"$logs/$1"
   echo $((SECONDS - began)) >"$logs/$1.seconds"
@@ -67,7 +67,7 @@ run_script() { # a script and its arguments
   count_script "$1" "$logs/script"
 }
 
-bench="dotnet bench/Cluster.Bench/bin/Release/net10.0/Cluster.Bench.dll"
+bench="dotnet bench/Cluster.Bench/bin/Release/net11.0/Cluster.Bench.dll"
 run_benches() { # rows
   local line row
   for row; do

@@ -57,10 +57,14 @@ public sealed class ClusterClient : IAsyncDisposable
         _files = new FileTransfers(_sender, _driver, options);
         _configuredUser = options.User ?? "";
         Inbox = new ClientInbox(_sender, _events, _driver, options.Time);
+        Reports = new ClientReports(_sender);
     }
 
     /// <summary>Last messages, receipts, choices of notices, the deletion of rooms, and the outbox.</summary>
     public ClientInbox Inbox { get; }
+
+    /// <summary>Reports of messages and users, a moderator's queue, and decisions.</summary>
+    public ClientReports Reports { get; }
 
     /// <summary>
     /// Raised with the items of the rooms that the user has joined: in order, once each and without gaps, except for

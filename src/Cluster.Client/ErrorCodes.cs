@@ -365,7 +365,10 @@ public static class ErrorCodes
     /// </summary>
     public const string TooSlow = "TooSlow";
 
-    /// <summary>The path of an HTTP request names an unknown kind of room.</summary>
+    /// <summary>
+    /// The path of an HTTP request names an unknown kind of room. Or a report does not exist, has been decided, or is
+    /// not the user's to decide.
+    /// </summary>
     public const string NotFound = "NotFound";
 
     /// <summary>

@@ -4,6 +4,7 @@ using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.Sample;
 using ActorCluster.Sample.SignIn;
+using ActorCluster.WebPush;
 using Akka.Hosting;
 
 // The server that an operator runs: one node of the cluster, its gateway, and a small chat page.
@@ -54,6 +55,11 @@ static WebApplication Build(string[] args)
         gateway.CentreLinks["Users"] = "users.html";
     });
     builder.Services.AddSignIn(builder.Configuration);
+    builder.Services.AddClusterWebPush(push =>
+    {
+        push.ShowsText = true;
+        push.IsSignedIn = (services, user, _) => services.GetRequiredService<SessionCheck>().IsValidAsync(user);
+    });
     builder.Services.AddOperators();
     builder.Services.AddS3FileStore();
     var telemetry = new SampleTelemetry(builder.Configuration);
@@ -63,7 +69,7 @@ static WebApplication Build(string[] args)
             {
                 defaults.Data = data;
                 defaults.Node.Name = "node1";
-                defaults.Inbox.ReplyNotices = true;
+                defaults.Inbox.ReplyNotices = defaults.Inbox.Reports = defaults.Inbox.BlocksHide = true;
                 defaults.Node.Clients =
                     builder.Configuration["Cluster:PublicUrl"]?.Trim() is { } url && NodeOptions.IsWebUrl(url)
                         ? url

@@ -40,7 +40,7 @@ internal static class NodeScript
         catch (Win32Exception e)
         {
             throw new InvalidOperationException(
-                "There is no 'node' on the PATH; install Node.js 20 or newer (package nodejs) to check the browser client.",
+                "There is no 'node' on the PATH; install Node.js 26 to check the browser client.",
                 e
             );
         }

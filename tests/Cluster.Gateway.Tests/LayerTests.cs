@@ -18,7 +18,10 @@ public sealed partial class LayerTests
             "Core",
             "Persistence Sharding Entities Files Rooms Search Presence Chat Media Placement Conferences Commands Jobs Hooks"
         ),
-        .. Of("Core", "Effects Notifications Backups Import Feed Legacy UserData History Diagnostics Admin Setup"),
+        .. Of(
+            "Core",
+            "Effects Notifications Backups Import Feed Legacy UserData Reports History Diagnostics Admin Setup"
+        ),
         .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Hubs Admin Identity Endpoints"),
         .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),
     ];

@@ -25,9 +25,10 @@ internal sealed class Firefox : IAsyncDisposable
     private string _tab = "";
     private int _asked;
 
-    public Firefox()
+    /// <param name="preferences">Further lines of user.js.</param>
+    public Firefox(string preferences = "")
     {
-        File.WriteAllText(Path.Combine(_profile.FullName, "user.js"), Preferences);
+        File.WriteAllText(Path.Combine(_profile.FullName, "user.js"), $"{Preferences}\n{preferences}");
         _process = NodeProcess.Start(
             "env",
             [

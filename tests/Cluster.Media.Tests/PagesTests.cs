@@ -40,6 +40,10 @@ public sealed class PagesTests(ITestOutputHelper log)
 
     [Fact]
     [Trait("Duration", "long")]
+    public Task Firefox_is_notified_while_its_page_is_closed() => PassesAsync("push", "after a sign-out");
+
+    [Fact]
+    [Trait("Duration", "long")]
     public Task Small_tiles_and_weak_connections_get_small_pictures() => PassesAsync("simulcast", "loses packets");
 
     [Fact]

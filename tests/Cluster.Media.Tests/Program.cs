@@ -13,6 +13,7 @@ return args switch
         or "pages"
         or "call"
         or "browsers"
+        or "push"
         or "simulcast"
         or "chat"
         or "bench"
@@ -30,6 +31,7 @@ return args switch
     ["pages"] => await Pages.RunAsync(),
     ["call", .. var folder] => await CallPages.RunAsync(folder.FirstOrDefault()),
     ["browsers"] => await TwoBrowsers.RunAsync(),
+    ["push"] => await PushPages.RunAsync(),
     ["simulcast"] => await Simulcast.RunAsync(),
     ["chat", .. var folder] => await ChatPages.RunAsync(folder.FirstOrDefault()),
     ["bench"] => await BenchPages.RunAloneAsync(),

@@ -15,8 +15,9 @@ function randomRoom() {
     const reply = below(2) === 0 ? [...threads.keys()][below(threads.size + 1)] : undefined;
     items.push({ kind: 'message', seq, user, reply, at: 0, deleted: below(15) === 0, names: user !== 'me' && below(8) === 0 });
     const thread = threads.get(reply);
-    if (!thread) threads.set(seq, { user, firstOwn: Infinity });
-    else if (user === 'me') thread.firstOwn = Math.min(thread.firstOwn, seq);
+    if (!thread) threads.set(seq, { user, firstOwn: Infinity, replies: new Set() });
+    thread?.replies.add(seq);
+    if (thread && user === 'me') thread.firstOwn = Math.min(thread.firstOwn, seq);
   }
   const rules = { threads, me: 'me', mentionsMe: item => item.names, collapsesComings: true, isDirect: below(5) === 0, seenTo: below(40) };
   return { items, rules, lines: arrange(items, rules).lines };

@@ -32,6 +32,19 @@ export const historyCases = {
     assert.deepEqual(gateway.commands('read').map(frame => frame.seq), [701, 1301]);
   },
 
+  async 'a long run of joins, as an import begins with, does not push the messages out'({ gateway, open, part }) {
+    for (let user = 1; user <= 700; user++) gateway.store({ kind: 'joined', user: `u${user}` });
+    gateway.fill(60);
+    await open();
+    await part('message').first().waitFor();
+    const list = part('messages');
+    await list.evaluate(element => element.scrollTo(0, 0));
+    await list.locator('[data-seq="701"]').waitFor();
+    await list.evaluate(element => element.scrollTo(0, 0));
+    await part('button', /Load (earlier|later)/).waitFor();
+    assert.equal(await part('message').count(), 60);
+  },
+
   async 'a message 20,000 back costs as much as one 200 back, and new messages do not push it out'({ gateway, open, part, room }) {
     gateway.fill(20_100);
     await open();

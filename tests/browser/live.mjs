@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { runCases } from './cases.mjs';
 import { fileCases } from './live-files.mjs';
+import { reportCases } from './live-reports.mjs';
 import { threadCases } from './live-threads.mjs';
 import { browser } from './page.mjs';
 import { SampleNode } from './sample-node.mjs';
@@ -14,11 +15,8 @@ let rooms = 0;
 /** Each case has its own room and users. Bob and Eve are programs. */
 async function inFreshRoom(play) {
   const room = `room-${++rooms}`;
-  const [bob, eve] = await Promise.all(['bob', 'eve'].map(async name => {
-    const client = await node.client(`${name}${rooms}`);
-    await client.join(room);
-    return client;
-  }));
+  const [bob, eve] = await Promise.all(['bob', 'eve'].map(name => node.client(`${name}${rooms}`)));
+  for (const client of [bob, eve]) await client.join(room); // The first one owns the room.
   const contexts = [];
   const errors = [];
 
@@ -56,7 +54,8 @@ async function inFreshRoom(play) {
 }
 
 try {
-  const cases = Object.entries({ ...threadCases, ...fileCases }).filter(([name]) => name.includes(process.argv[2] ?? ''));
+  const cases = Object.entries({ ...threadCases, ...fileCases, ...reportCases })
+    .filter(([name]) => name.includes(process.argv[2] ?? ''));
   await runCases(Object.fromEntries(cases), inFreshRoom);
 } finally {
   await Promise.all([browser.close(), node.close()]);

@@ -21,7 +21,11 @@ cpSync(join(root, 'examples/react'), project, { recursive: true, filter: path =>
 mkdirSync(join(modules, 'actorcluster-client'), { recursive: true });
 const packed = run('npm', 'pack', '--silent', join(root, 'src/Cluster.Gateway/wwwroot')).trim();
 run('tar', '-xf', packed, '-C', join(modules, 'actorcluster-client'), '--strip-components=1');
-for (const name of ['.bin', '@types', 'react', 'react-dom']) symlinkSync(join(root, 'node_modules', name), join(modules, name));
+for (const name of ['@types', 'react', 'react-dom']) symlinkSync(join(root, 'node_modules', name), join(modules, name));
+mkdirSync(join(modules, '.bin'));
+for (const [name, path] of [['tsc', 'typescript-7/bin/tsc'], ['vite', '.bin/vite']]) {
+  symlinkSync(join(root, 'node_modules', path), join(modules, '.bin', name));
+}
 
 const node = await SampleNode.start();
 const link = await SlowLink.start(node.port);
@@ -74,7 +78,8 @@ try {
       const files = readdirSync(join(project, 'src')).map(file => readFileSync(join(project, 'src', file), 'utf8'));
       assert.ok(files.join('').split('\n').length < 200);
       const { dependencies, devDependencies } = manifestOf(project);
-      const tested = manifestOf(root).devDependencies;
+      const installed = manifestOf(root).devDependencies;
+      const tested = { ...installed, typescript: installed['typescript-7'].split('@')[1] };
       for (const [name, version] of Object.entries({ ...dependencies, ...devDependencies })) assert.equal(version, tested[name], name);
     },
 

@@ -14,7 +14,7 @@ import { ClusterClient } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-c
 
 /** SAMPLE_DLL names the sample of another release. */
 const SAMPLE = process.env.SAMPLE_DLL
-  ?? fileURLToPath(new URL('../../src/Cluster.Sample/bin/Release/net10.0/Cluster.Sample.dll', import.meta.url));
+  ?? fileURLToPath(new URL('../../src/Cluster.Sample/bin/Release/net11.0/Cluster.Sample.dll', import.meta.url));
 
 /** Waits for a condition, and returns its value. */
 export async function until(what, look, withinMs = 30000) {
@@ -48,8 +48,10 @@ export class SampleNode {
     return node;
   }
 
+  get data() { return join(this.#folder, 'data'); }
+
   async run() {
-    const settings = [`--urls=${this.url}`, `--Cluster:Data=${join(this.#folder, 'data')}`, '--Cluster:Secret=only for this test',
+    const settings = [`--urls=${this.url}`, `--Cluster:Data=${this.data}`, '--Cluster:Secret=only for this test',
       '--Cluster:Node:Name=one', '--Cluster:Inbox:ClientsDeleteRooms=true', '--Cluster:Inbox:Receipts=true', ...this.#settings];
     const started = this.#process = spawn('dotnet', [SAMPLE, ...settings], { stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [started.stdout, started.stderr]) stream.on('data', text => { this.#log = (this.#log + text).slice(-3000); });

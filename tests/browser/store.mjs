@@ -357,6 +357,12 @@ const cases = {
     assert.deepEqual([textsOf(room), room.snapshot.role, store.queue.snapshot], [['the plan'], 'owner', []]);
   },
 
+  async 'a new room gets the prefix that is asked for'({ store }) {
+    const id = store.createRoom({ title: 'Budget', prefix: 'acme.' });
+    await watched(store.room(id)).send('the plan');
+    assert.match(id, /\bacme\.[0-9a-f]{32}$/);
+  },
+
   async 'an invitation that was accepted offline precedes its message after a reload'({ ann, bob, tab, store, entry, setOnline }) {
     const id = privateRoom(`ticket of ${ann}`);
     await bob.create(id, { title: 'Ticket' });

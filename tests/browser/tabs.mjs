@@ -12,6 +12,8 @@ export class Tab {
   sent = [];
   /** 'up', 'down', 'mute' (nothing is sent) or 'deaf' (nothing is received). */
   link = 'up';
+  /** The link becomes mute at the first frame for which this returns true. */
+  muteAt = null;
   isFull = false;
   /** The user whom the server sees in place of the store's own. */
   signedInAs = null;
@@ -45,6 +47,7 @@ export class Tab {
 
         send(text) {
           tab.sent.push(JSON.parse(text));
+          if (tab.muteAt?.(tab.sent.at(-1))) tab.link = 'mute';
           if (tab.link !== 'mute' && page.isAlive && this.readyState === WebSocket.OPEN) super.send(text);
         }
 

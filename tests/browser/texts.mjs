@@ -7,6 +7,9 @@ import { PictureSizes } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-si
 import de from '../../src/Cluster.Gateway/wwwroot/text/languages/de.js';
 import fr from '../../src/Cluster.Gateway/wwwroot/text/languages/fr.js';
 import ja from '../../src/Cluster.Gateway/wwwroot/text/languages/ja.js';
+import reportsDe from '../../src/Cluster.Gateway/wwwroot/text/languages/reports-de.js';
+import reportsFr from '../../src/Cluster.Gateway/wwwroot/text/languages/reports-fr.js';
+import reportsJa from '../../src/Cluster.Gateway/wwwroot/text/languages/reports-ja.js';
 import { urlsIn } from '../../src/Cluster.Gateway/wwwroot/text/links.js';
 import { mentionsIn } from '../../src/Cluster.Gateway/wwwroot/text/mentions.js';
 import { errorsIn } from '../../src/Cluster.Gateway/wwwroot/text/words.js';
@@ -23,7 +26,8 @@ const startsBeforeEndOf = (a, b) => a.left < b.left + b.width && a.top < b.top +
 await runCases({
   'each text has each translation, with the same values'() {
     const ofPages = Object.values(PAGES).map(page => [page.folder, LANGUAGES.map(language => catalogOf(page, language))]);
-    for (const [folder, catalogs] of [...ofPages, [SDK, [de, fr, ja]]]) {
+    const ofSdk = [{ ...de, ...reportsDe }, { ...fr, ...reportsFr }, { ...ja, ...reportsJa }];
+    for (const [folder, catalogs] of [...ofPages, [SDK, ofSdk]]) {
       for (const catalog of catalogs) {
         assert.deepEqual(textsIn(folder).filter(text => !catalog[text]), []);
         for (const [text, translated] of Object.entries(catalog)) assert.deepEqual(valuesOf(translated), valuesOf(text), text);

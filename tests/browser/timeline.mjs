@@ -31,4 +31,10 @@ await runCases({
   'a timeline whose page reached the end follows the stream, whatever has overtaken that page'() {
     for (let seed = 1; seed <= 1000; seed++) play(seed);
   },
+
+  'a pin that nobody has made, which is an imported one, has no line'() {
+    const timeline = new Timeline(0, 0, ['pinned']);
+    for (const [seq, user] of [[1, ''], [2, 'ann']]) timeline.take({ kind: 'pinned', user, from: seq, seq }, true, false);
+    assert.deepEqual(timeline.items.map(({ user }) => user), ['ann']);
+  },
 });

@@ -157,4 +157,20 @@ assert.deepEqual([entry?.notify, entry?.last?.text], ['none', 'Help']);
 await ok(ann.POST('/{kind}/{name}/deletion', { params: ticket, body: {} }));
 assert.equal((await ann.GET('/{kind}/{name}', { params: ticket })).error?.code, 'NotInRoom');
 
+const kim = await signIn('kim', two);
+const forum = { path: /** @type {const} */ ({ kind: 'private', name: 'forum' }) };
+await ok(ann.POST('/{kind}/{name}', { params: forum, body: {} }));
+for (const [whom, user] of /** @type {const} */ ([['bob', bob], ['kim', kim]])) {
+  await ok(ann.POST('/{kind}/{name}/actions', { params: forum, body: { act: 'invite', whom } }));
+  await ok(user.PUT('/{kind}/{name}/members/me', { params: forum }));
+}
+const offer = await ok(kim.POST('/{kind}/{name}/messages', { params: forum, body: { text: 'Buy' } }));
+const spam = { path: { ...forum.path, seq: offer.seq } };
+const { report } = await ok(bob.POST('/{kind}/{name}/messages/{seq}/reports', { params: spam, body: { reason: 'Spam' } }));
+await ok(bob.POST('/{kind}/{name}/reports', { params: forum, body: { reason: 'Rude', whom: 'kim' } }));
+assert.equal((await ok(ann.GET('/{kind}/{name}/reports', { params: forum }))).open, 2);
+await ok(ann.POST('/reports/{report}/decision', { params: { path: { report } }, body: { delete: true } }));
+assert.deepEqual((await ok(ann.GET('/reports'))).reports.map(({ reason }) => reason), ['Rude']);
+assert.equal((await ok(bob.GET('/decisions'))).decisions.length, 1);
+
 assert.deepEqual([...unused], []);

@@ -2,7 +2,8 @@
 # Runs the server of docs/getting-started.md as its reader would: from the packages built here, and from the projects of this clone.
 # Then, from the packages: the template, the manual's examples, a program with the runtime alone, and the folders of examples/.
 # ./run.sh --without-browser: leaves out the chats in Chromium.
-# ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, production, Aspire, and Blazor WebAssembly.
+# ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, production, Aspire, Blazor
+#   WebAssembly, and the cells under faults.
 # Needs a Release build of the solution. Ends with "N passed, N failed".
 set -u
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd) || exit 2
@@ -25,7 +26,7 @@ solution() { # name, project files
 project() { # folder, items, SDK, framework
   mkdir "$1" && cat >"$1/${1##*/}.csproj" <<XML
 <Project Sdk="${3:-Microsoft.NET.Sdk.Web}">
-  <PropertyGroup><TargetFramework>${4:-net10.0}</TargetFramework><Nullable>enable</Nullable><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+  <PropertyGroup><TargetFramework>${4:-net11.0}</TargetFramework><Nullable>enable</Nullable><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
   <ItemGroup>$2</ItemGroup>
 </Project>
 XML
@@ -38,7 +39,7 @@ readme() { # folder, reference
 }
 build() { dotnet build "$@" -c Release -v quiet --nologo; }
 
-solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,AI,Templates,Cli}/*.csproj
+solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,AI,WebPush,Templates,Cli}/*.csproj
 dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo -warnaserror >pack 2>&1 ||
   { cat pack >&2; echo "packages: the projects do not pack without a warning." >&2; exit 1; }
 version=$(basename feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -61,31 +62,31 @@ readme readers/FromPackages "$(ours Gateway)"
 sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
-project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client)
-  <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"10.11.1\" />
+project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client WebPush)
+  <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"11.1.0\" />
   <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
-  <PackageReference Include=\"OpenTelemetry.Extensions.Hosting\" Version=\"1.21.0\" />
+  <PackageReference Include=\"OpenTelemetry.Extensions.Hosting\" Version=\"1.22.0\" />
   <PackageReference Include=\"OpenTelemetry.Exporter.Prometheus.AspNetCore\" Version=\"1.20.1-beta.1\" />
-  $(printf '<PackageReference Include="Microsoft.%s" Version="10.0.15" />' AspNetCore.{Mvc.Testing,OpenApi})
-  <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"10.0.3\" />
-  <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"10.0.14\" />
-  $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Downing,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Placement,Presence,SignalR,Users} \
+  $(printf '<PackageReference Include="Microsoft.%s" Version="11.0.1" />' AspNetCore.{Mvc.Testing,OpenApi})
+  <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"11.0.0\" />
+  <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"11.0.1\" />
+  $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Downing,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Placement,Presence,SignalR,Users,WebPush} \
     Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
     Microsoft.{AspNetCore.{Identity,Mvc.Testing,SignalR},EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization} \
     OpenTelemetry.Metrics)
   <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
 block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
-pages=("$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3}/README.md)
+pages=("$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3,WebPush}/README.md)
 for page in "$root"/docs/*.md; do [[ $page = */testing.md ]] || pages+=("$page"); done # GuideExamples runs the blocks of that page.
 awk -v to=readers/Manual -f "$here/snippets.awk" "${pages[@]}"
-for example in auction existing-cluster moderation orders shop signalr; do
+for example in auction cells existing-cluster moderation orders shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
 
 # A project that does not build fails its own check, which finds no assembly.
-solution readers readers/*/*.csproj readers/{auction,orders}/*/*.csproj FromProjects/*.csproj
+solution readers readers/*/*.csproj readers/{auction,cells,orders}/*/*.csproj FromProjects/*.csproj
 [ -n "$is_long" ] || build readers.slnx -p:ShouldUnsetParentConfigurationAndPlatform=false -clp:ErrorsOnly >build 2>&1 || cat build >&2
-out=bin/Release/net10.0
+out=bin/Release/net11.0
 # The programs below run for seconds, so profiling themselves and spinning would only take the cores from each other.
 export DOTNET_TieredPGO=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
@@ -116,12 +117,12 @@ stop() { kill "$1" && wait "$1"; }
 in_browser() { [ -z "$browser" ] || timeout 120 node "$here/pages.mjs" "$@"; }
 
 from_packages() {
-  export Cluster__Inbox__Receipts=true Cluster__Inbox__ClientsDeleteRooms=true
+  export Cluster__Inbox__Receipts=true Cluster__Inbox__ClientsDeleteRooms=true Cluster__Inbox__Reports=true
   reserve_ports && readme_node FromPackages one "$one" && first=$! && answers '"ready"' "$one/health/ready" || return
   readme_node FromPackages two "$two" && second=$! || return
   mkdir api && ln -s "$root/node_modules" api && cp "$here/api.mjs" api || return
   (cd api && node_modules/.bin/openapi-typescript "$one/api/chat/openapi.json" -o api.d.ts &&
-    node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --types node --target es2022 --module nodenext api.mjs) || return
+    node_modules/typescript-7/bin/tsc --noEmit --checkJs --strict --skipLibCheck --types node --target es2022 --module nodenext api.mjs) || return
   answers '"ready"' "$two/health/ready" && timeout 60 node api/api.mjs "$one" "$two" || return
   timeout 60 node "$here/hubs.mjs" rooms "$one" "$two" || return
   if [ -n "$browser" ]; then in_browser readme "$one" $first; else stop $first; fi && stop $second
@@ -149,6 +150,7 @@ template() {
   from_template && [ ! -e My.Chat/AppHost ] && cp "$here/ReadmeSqlTests.cs" My.Chat/Tests || return
   dotnet new actorcluster -o 'Q&A @home' --debug:custom-hive "$PWD/hive" || return
   grep -F 'Q&amp;A &#64;home</title>' 'Q&A @home/Server/Pages/Shared/_Layout.cshtml' || return
+  node -e 'process.exit(JSON.parse(fs.readFileSync(0)).name === "Q&A @home" ? 0 : 1)' <'Q&A @home/Server/wwwroot/app.webmanifest' || return
   dotnet build My.Chat -p:WarningsAsErrors=nullable -v quiet --nologo || return
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
@@ -208,6 +210,13 @@ blazor() {
   serve Site one "$one" --Cluster:Node:Name one && first=$! && answers '"ready"' "$one/health/ready" || return
   serve Site two "$two" --Cluster:Node:Name two && second=$! && answers '"ready"' "$two/health/ready" || return
   in_browser blazor "$one" $first && stop $second
+}
+
+cells() { # The script stops its own processes, also PostgreSQL, which runs as another user.
+  [ -z "$is_long" ] || { build Cell && build FrontEnd; } || return
+  coproc node "$here/ports.mjs" 9
+  read -r ports <&"${COPROC[0]}" && chmod a+x "$work" || return
+  node "$here/cells.mjs" "$PWD" "$root/src/Cluster.Cli/$out/actorcluster.dll" "$([ -n "$is_long" ] && echo full || echo short)" $ports
 }
 
 deployment() { "$here/deployment.sh" "$root/docs/production.md" "$root/deploy/update.sh"; }
@@ -274,15 +283,15 @@ signalr() {
   answers 'Who is online' "$two" && timeout 90 node "$here/hubs.mjs" backplane "$one" "$two" && in_browser online "$one" $second "$two"
 }
 
-# On .NET 8 the client and the backplane compile, and each other package says that it needs .NET 10.
+# On .NET 8 the client and the backplane compile, and each other package says that it needs .NET 11.
 on_net8() {
   project Fits "$(ours Client SignalR)" Microsoft.NET.Sdk net8.0
   project Gateway "$(ours Gateway)" Microsoft.NET.Sdk net8.0
   project Others "$(ours Runtime Core Testing)" Microsoft.NET.Sdk net8.0
   echo 'record Uses(ActorCluster.Client.ClusterClient Client, ActorCluster.SignalR.ClusterBackplaneOptions Options);' >Fits/Uses.cs
   solution both {Fits,Gateway}/*.csproj
-  ! build both.slnx >log.gateway 2>&1 && grep -q 'ActorCluster.Gateway needs .NET 10' log.gateway && [ -e Fits/bin/Release/net8.0/Fits.dll ] &&
-    ! dotnet restore Others >log.others 2>&1 && grep -q 'supports: net10.0' log.others || return
+  ! build both.slnx >log.gateway 2>&1 && grep -q 'ActorCluster.Gateway needs .NET 11' log.gateway && [ -e Fits/bin/Release/net8.0/Fits.dll ] &&
+    ! dotnet restore Others >log.others 2>&1 && grep -q 'supports: net11.0' log.others || return
   for name in Runtime Core Testing; do grep -q "NU1202: Package ActorCluster.$name " log.others || return; done
 }
 
@@ -319,7 +328,7 @@ bounded_akka() {
 }
 
 package_pages() {
-  for folder in cache/actorcluster.{runtime,core,gateway,signalr,client,testing,ai,files.s3}/*/ tool/.store/actorcluster.cli/*/actorcluster.cli/*/; do
+  for folder in cache/actorcluster.{runtime,core,gateway,signalr,client,testing,ai,files.s3,webpush}/*/ tool/.store/actorcluster.cli/*/actorcluster.cli/*/; do
     for part in '<tags>actorcluster ' '<description>' '<readme>README.md<'; do grep -q "$part" "$folder"*.nuspec || return; done
     grep -qF "<id>$(sed -n '1s/^# //p' "${folder}README.md")</id>" "$folder"*.nuspec || return
     ! grep -P '\]\((?!https://)|<img' "${folder}README.md" || return
@@ -328,7 +337,7 @@ package_pages() {
 
 # The packages that share internal types require each other's exact version. The client and the backplane require none of ours.
 exact_versions() {
-  for spec in cache/actorcluster.{core,gateway,testing,ai,files.s3}/*/*.nuspec; do
+  for spec in cache/actorcluster.{core,gateway,testing,ai,files.s3,webpush}/*/*.nuspec; do
     required=$(grep 'dependency id="ActorCluster' "$spec") && ! grep -vF "version=\"[$version]\"" <<<"$required" || return
   done
   specs=$(cat cache/actorcluster.{client,signalr}/*/*.nuspec) && [[ $specs != *'dependency id="ActorCluster'* ]]
@@ -373,18 +382,22 @@ if [ -n "$is_long" ]; then
   finish_checks
   check blazor readers/blazor "examples/blazor failed."
   finish_checks
+  check cells readers/cells "examples/cells failed under faults."
+  finish_checks
+  [ ! -e said.cells ] || grep '^{' said.cells
   check from_clone . "the README's commands failed in a fresh clone."
   finish_checks
   report
 fi
 
 check from_packages readers/FromPackages "the manual's first server failed from the packages."
+check cells readers/cells "examples/cells failed."
 check existing_cluster readers/existing-cluster "examples/existing-cluster failed."
 check signalr readers/signalr "examples/signalr failed, or its package depends on more than Akka.Cluster and Akka.Hosting."
 check auction readers/auction/Site "examples/auction or its tests failed."
 check orders readers/orders/Orders "examples/orders or its tests failed."
 check shop readers/shop "examples/shop failed."
-check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 10."
+check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 11."
 check moderation readers/moderation "examples/moderation failed."
 check runtime_alone readers/Runtime "a singleton actor does not run with ActorCluster.Runtime alone, or that package brings too much."
 check from_projects FromProjects "the manual's first server failed from the projects."

@@ -52,6 +52,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private bool _isNaming;
     private bool _isUp;
     private bool _hasReceipts;
+    private bool _hasReports;
     private bool _isListOutdated;
 
     /// <summary>It has its list, and the server has answered all commands.</summary>
@@ -202,6 +203,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
                 break;
             case "rooms" when !OnlyListens:
                 List();
+                AskReports();
                 break;
             case "read" when _rooms.TryGetValue(frame.GetProperty("room").GetString()!, out var read):
                 read.TakeCounts(frame);
@@ -233,6 +235,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         SpreadMs = welcome.GetProperty("spreadMs").GetInt32();
         _isUp = true;
         _hasReceipts = kind != PageKind.Released;
+        _hasReports = kind == PageKind.Present && welcome.TryGetProperty("takesReports", out _);
         foreach (var command in _unanswered.Values)
             Send(command);
         List(listed);
@@ -251,11 +254,20 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         if (kind != PageKind.Released)
         {
             Ask("blocked", null);
+            AskReports();
             AskReceipts();
             _named.Clear();
         }
 
         Draw();
+    }
+
+    private void AskReports()
+    {
+        if (!_hasReports)
+            return;
+        Ask("reports", null, ",\"limit\":100");
+        Ask("decisions", null);
     }
 
     private void TakeList(JsonElement list)

@@ -98,8 +98,11 @@ internal static class Imports
                 .StartAsync("node", folder.Path, postgres: ImportBed.PostgresOf(first))
                 .ConfigureAwait(false);
 
-            // Each run first checks what is imported, so it needs longer to reach new work.
-            var life = TimeSpan.FromSeconds(bench.Messages / 1e6 * (4 + kills + (4 * random.NextDouble())));
+            // Each run first checks what is imported, so it needs longer to reach new work. With few messages, the
+            // tool's start takes most of that time.
+            var life = TimeSpan.FromSeconds(
+                Math.Max(0.25, bench.Messages / 1e6) * (4 + kills + (4 * random.NextDouble()))
+            );
             var importing = bench.ToolAsync("import", bench.Archive, first, life);
             await Task.WhenAny(importing, Task.Delay(life * random.NextDouble())).ConfigureAwait(false);
             node.Kill();

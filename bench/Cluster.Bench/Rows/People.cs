@@ -75,27 +75,33 @@ internal static class People
     public static async Task<Figure> ReturnAsync(BenchOptions options, TempFolder folder)
     {
         await using var nodes = new NodeSet(options.Nodes, Servers.Sample, folder.Path);
-        var (seconds, refused) = (new List<double>(), 0);
+        var (seconds, refused, fewestLost) = (new List<double>(), 0, Clients);
         for (var run = 0; run < options.Runs; run++)
         {
             await nodes.StartAllAsync(default).ConfigureAwait(false);
             var victim = run % options.Nodes;
             var (back, killed) = (new List<TimeSpan>(), 0L);
             var clients = await Task.WhenAll(Enumerable.Range(0, Clients).Select(ConnectAsync)).ConfigureAwait(false);
+
+            // On a busy machine, a first attempt can time out, and that client is then on another node.
+            var lost = clients.Count(client => client.Node == nodes[victim].Name);
+            fewestLost = Math.Min(fewestLost, lost);
             killed = Stopwatch.GetTimestamp();
             await nodes.KillAsync(victim).ConfigureAwait(false);
-            while (CountBack() < Clients)
+            while (CountBack() < lost)
             {
                 if (Stopwatch.GetElapsedTime(killed) > s_limit)
                     throw new TimeoutException(
-                        $"{CountBack()} of {Clients} clients are back after {s_limit.TotalSeconds} s."
+                        $"{CountBack()} of {lost} clients are back after {s_limit.TotalSeconds} s."
                     );
                 await Task.Delay(10).ConfigureAwait(false);
             }
             seconds.Add(back.Max().TotalSeconds);
             if (!options.Json)
                 Console.Error.WriteLine(
-                    $"{nodes[victim].Name}: the first is back after {back.Min().TotalSeconds:0.00} s, half of them after {back.Order().ElementAt(Clients / 2).TotalSeconds:0.00} s, all after {seconds[^1]:0.00} s"
+                    $"{nodes[victim].Name}: the first is back after {back.Min().TotalSeconds:0.00} s, "
+                        + $"half of them after {back.Order().ElementAt(lost / 2).TotalSeconds:0.00} s, "
+                        + $"all after {seconds[^1]:0.00} s"
                 );
             foreach (var client in clients)
                 await client.DisposeAsync().ConfigureAwait(false);
@@ -140,7 +146,7 @@ internal static class People
             {
                 ["nodes"] = options.Nodes,
                 ["runs"] = options.Runs,
-                ["clients"] = Clients,
+                ["clients"] = fewestLost,
             },
         };
     }

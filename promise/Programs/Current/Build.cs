@@ -12,11 +12,11 @@ internal sealed record Build(string Root)
 
     public JsonObject OpenApi => Recorded.Read(Path.Combine(Root, "src/Cluster.Gateway/Api/openapi.json"));
 
-    private string Sample => Path.Combine(Root, "src/Cluster.Sample/bin/Release/net10.0/Cluster.Sample.dll");
+    private string Sample => Path.Combine(Root, "src/Cluster.Sample/bin/Release/net11.0/Cluster.Sample.dll");
 
-    private string Tool => Path.Combine(Root, "src/Cluster.Cli/bin/Release/net10.0/actorcluster.dll");
+    private string Tool => Path.Combine(Root, "src/Cluster.Cli/bin/Release/net11.0/actorcluster.dll");
 
-    private string Application => Path.Combine(Root, "promise/Application/bin/Release/net10.0/Promise.Application.dll");
+    private string Application => Path.Combine(Root, "promise/Application/bin/Release/net11.0/Promise.Application.dll");
 
     /// <summary>The file store of the nodes that have this data folder. Nodes get it if it exists.</summary>
     public static string FilesIn(string folder) => Path.Combine(folder, "files");

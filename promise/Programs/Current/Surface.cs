@@ -68,7 +68,7 @@ internal sealed partial class Surface(Build build, string folder)
     {
         await using var node = await StartAsync();
         var openApi = await Web.JsonAsync(node.Address, OpenApiRoute);
-        var files = Directory.GetFiles(Path.Combine(build.Root, "src/Cluster.Sample/bin/Release/net10.0/wwwroot"))
+        var files = Directory.GetFiles(Path.Combine(build.Root, "src/Cluster.Sample/bin/Release/net11.0/wwwroot"))
             .Select(file => $"GET /{Path.GetFileName(file)}");
         Recorded.Write(release.At("settings.json"), await SettingsAsync(node.Address));
         Recorded.Write(

@@ -31,11 +31,19 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
             .GroupBy(path => path[..Math.Max(0, path.LastIndexOf('/'))])
             .OrderBy(thread => thread.Key, StringComparer.Ordinal)
             .ToList();
-        return threads.Count > 0
-            ? threads.SelectMany(thread => new AcsThread(folder, thread.Key, [.. thread]).Read())
-            : throw folder
+        var isEmpty = true;
+        foreach (var record in threads.SelectMany(thread => new AcsThread(folder, thread.Key, [.. thread]).Read()))
+        {
+            isEmpty = false;
+            yield return record;
+        }
+
+        if (isEmpty)
+            throw folder
                 .PlaceOf("")
-                .Error("there are no JSON files. Save each thread's responses in a folder of its own.");
+                .Error(
+                    "no file has messages or participants. Save each thread's responses as JSON, in a folder of its own."
+                );
     }
 
     private static long SeqOf(JsonElement message) =>
@@ -52,6 +60,21 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
             : default;
 
     private static bool IsMessage(JsonElement json) => json.Text("sequenceId") is not null;
+
+    /// <summary>
+    /// Azure's UI library lists files as JSON text in the metadata. Any other text there is just data.
+    /// </summary>
+    private static IEnumerable<JsonElement> SharedFilesOf(JsonElement message)
+    {
+        try
+        {
+            return JsonElement.Parse(message.Text("metadata", "fileSharingMetadata") ?? "[]").Items();
+        }
+        catch (JsonException)
+        {
+            return [];
+        }
+    }
 
     private List<JsonElement> ItemsOf(string path) =>
         ForeignJson.Read(folder, path) switch
@@ -70,6 +93,7 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
         var thread = Survey(changes);
         if (_messages.Count == 0 && _members.Count == 0)
             return [];
+        RequireLastPages();
         var room = RoomOf(thread, changes);
         return _users.Values.Append<ArchiveRecord>(room).Concat(Entries());
     }
@@ -101,6 +125,28 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
             throw SeveralThreads(name);
         changes.Sort((one, other) => SeqOf(one).CompareTo(SeqOf(other)));
         return thread;
+    }
+
+    /// <summary>Each list must have a page without a link to the next. An empty page can end any one list.</summary>
+    private void RequireLastPages()
+    {
+        var lists = paths
+            .Select(path => (Path: path, Json: ForeignJson.Read(folder, path)))
+            .Where(page => page.Json.At("value").ValueKind == JsonValueKind.Array)
+            .ToLookup(
+                page => ListOf(page.Json.Items("value").FirstOrDefault()),
+                page => (page.Path, IsLast: page.Json.Text("nextLink") is null)
+            );
+        var unended = lists.Where(list => list.Key is not null && !list.Any(page => page.IsLast));
+        if (unended.Skip(lists[null].Count(page => page.IsLast)).FirstOrDefault() is { } cut)
+            throw folder
+                .PlaceOf(cut.Last().Path)
+                .Error("the last page of this list is missing. Follow nextLink until a response has none.");
+
+        static string? ListOf(JsonElement item) =>
+            Array.Find(["sequenceId", "chatMessageId", "communicationIdentifier"], field =>
+                item.At(field).ValueKind != JsonValueKind.Undefined
+            );
     }
 
     private HistoryException SeveralThreads(string path) =>
@@ -202,6 +248,7 @@ internal sealed class AcsThread(ArchiveFolder folder, string name, List<string> 
         List<string> links =
         [
             .. json.Items("content", "attachments")
+                .Concat(SharedFilesOf(json))
                 .Select(file =>
                     (file.Text("url") ?? file.Text("previewUrl")) is { } url
                         ? LinkText.Of(file.Text("name"), url)

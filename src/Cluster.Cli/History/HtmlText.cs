@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using static ActorCluster.Cli.History.MarkedText;
 
 namespace ActorCluster.Cli.History;
 
@@ -22,22 +23,45 @@ internal static partial class HtmlText
 
     public static string ToMarkdown(string html)
     {
+        var isPreformatted = false;
         var masked = Tokens()
-            .Replace(html, token =>
-                token.Groups["tag"].Success
-                    ? token.Value
-                    : string.Concat(WebUtility.HtmlDecode(token.Value).Select(Hide))
-            );
-        var linked = Link()
+            .Replace(html, token => token.Groups["tag"].Success ? TagOf(token) : HiddenOf(token.Value));
+        var linked = WrittenLink()
             .Replace(s_html.Convert(masked).Trim(), link =>
             {
                 var (label, url) = (Reveal(link.Groups["label"].Value), link.Groups["url"].Value);
                 return link.Value[0] == '!' && !url.StartsWith("http", StringComparison.Ordinal)
                     ? "(A picture, which the export lacks)"
-                    : LinkText.Of(label, url);
+                    : Link(label, url);
             });
-        return Reveal(linked);
+        return MarkedText.ToMarkdown(Reveal(linked));
+
+        // The library would write emphasis also where the elements do not show it.
+        string TagOf(Match tag)
+        {
+            var (name, isEnd) = (tag.Groups["name"].Value.ToLowerInvariant(), tag.Value[1] == '/');
+            isPreformatted = name == "pre" ? !isEnd : isPreformatted;
+            if (StyleOf(name) is { } style)
+                return isPreformatted ? tag.Value : $"{(isEnd ? EndOf(style) : StartOf(style))}";
+            if (name == "emoji" || IsOfType("Emoji"))
+                return HiddenOf(Alternative().Match(tag.Value).Groups["text"].Value);
+            return (name == "msft-mention" && !isEnd) || IsOfType("Mention") ? tag.Value + HiddenOf("@") : tag.Value;
+
+            bool IsOfType(string type) => tag.Value.Contains($"schema.skype.com/{type}", StringComparison.Ordinal);
+        }
     }
+
+    private static Style? StyleOf(string tag) =>
+        tag switch
+        {
+            "b" or "strong" => Style.Bold,
+            "i" or "em" => Style.Italic,
+            "s" or "del" or "strike" => Style.Strike,
+            "code" => Style.Code,
+            _ => null,
+        };
+
+    private static string HiddenOf(string html) => string.Concat(WebUtility.HtmlDecode(html).Select(Hide));
 
     private static bool IsPunctuation(int c) => c is > ' ' and <= '~' && !char.IsAsciiLetterOrDigit((char)c);
 
@@ -46,9 +70,14 @@ internal static partial class HtmlText
     private static string Reveal(string text) =>
         string.Concat(text.Select(c => IsPunctuation(c - Hidden) ? (char)(c - Hidden) : c));
 
-    [GeneratedRegex("""(?<tag><[a-zA-Z/!](?>"[^"<]*"|'[^'<]*'|[^<>])*>)|&#?\w+;|[!-/:-@\[-`{-~]""")]
+    [GeneratedRegex(
+        """(?<tag><(?=[a-zA-Z/!])/?(?<name>(?>[\w-]*))(?>"[^"<]*"|'[^'<]*'|[^<>])*>)|&#?\w+;|[!-/:-@\[-`{-~]"""
+    )]
     private static partial Regex Tokens();
 
+    [GeneratedRegex("""\salt=(["'])(?<text>.*?)\1""")]
+    private static partial Regex Alternative();
+
     [GeneratedRegex("""!?\[(?<label>[^\[\]\n]*)\]\((?<url>[^\s()]*)(?: "[^"\n]*")?\)""")]
-    private static partial Regex Link();
+    private static partial Regex WrittenLink();
 }

@@ -5,8 +5,15 @@ namespace ActorCluster.Cli.History;
 /// <summary>Writes links in the forms that the chat elements show as links. Pure.</summary>
 internal static partial class LinkText
 {
-    /// <summary>The elements reject a label that looks like an address, as a file's name does.</summary>
-    public static string Of(string? label, string url)
+    /// <summary>
+    /// The elements reject a label that looks like an address, as a file's name does, or is mere punctuation.
+    /// </summary>
+    public static string Of(string? label, string url) => Of(label, url, isFormatted: true);
+
+    /// <summary>For a text that is shown without Markdown.</summary>
+    public static string PlainOf(string? label, string url) => Of(label, url, isFormatted: false);
+
+    private static string Of(string? label, string url, bool isFormatted)
     {
         var address = url.Split(':', 2)[^1].TrimStart('/');
         var isWeb = url.StartsWith("http", StringComparison.Ordinal);
@@ -16,10 +23,13 @@ internal static partial class LinkText
         if (isWeb && target[^1] is '_' or '*' or '~')
             target = $"{target[..^1]}%{(int)target[^1]:X2}";
         if (string.IsNullOrWhiteSpace(label) || label == url || label == address)
-            return isWeb ? target : label ?? address;
+            return isWeb ? target : label ?? (url.Contains("://", StringComparison.Ordinal) ? url : address);
         if (isWeb && IsShortFor(label, address))
             return target;
-        return LooksLikeAddress().IsMatch(label) || !(isWeb || url.StartsWith("mailto:", StringComparison.Ordinal))
+        return
+            !isFormatted
+            || RejectedLabel().IsMatch(label)
+            || !(isWeb || url.StartsWith("mailto:", StringComparison.Ordinal))
             ? $"{label}: {target}"
             : $"[{label.Replace('[', '(').Replace(']', ')')}]({target})";
     }
@@ -28,6 +38,6 @@ internal static partial class LinkText
         label.Split('…') is [{ Length: > 0 } start, _, ..]
         && address.Contains(start.Split("://")[^1], StringComparison.Ordinal);
 
-    [GeneratedRegex(@"://|[\p{L}\p{N}]\.\p{L}{2}")]
-    private static partial Regex LooksLikeAddress();
+    [GeneratedRegex(@"://|[\p{L}\p{N}]\.\p{L}{2}|^[\p{P}\p{Z}]*$")]
+    private static partial Regex RejectedLabel();
 }

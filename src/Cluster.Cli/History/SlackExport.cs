@@ -163,7 +163,7 @@ internal sealed class SlackExport
             Place = _folder.PlaceOf(name),
             Source = $"slack-folder/{name}",
             Private = $"slack-{ArchiveCheck.HashOf(name)}",
-            Title = name,
+            Title = name.Split('_', 3) is ["FC", _, var canvas] ? canvas : name,
             SharedHistory = true,
             Members = MembersOf(AuthorsOf(paths), null),
             Losses = [SourceReasons.Unlisted],
@@ -218,8 +218,11 @@ internal sealed class SlackExport
                 continue;
             }
 
-            if (message.Named is var (id, name) && _names.TryAdd(id, name))
-                yield return new ArchiveUser(id, name) { Place = message.Place };
+            if (message.Named is { } named && _names.TryAdd(named.User!, named.Name!))
+                yield return named with
+                {
+                    Place = message.Place,
+                };
             var record = message.ToRecord(message.Id + ofThisTime.Count, _markup);
             if (record is ArchiveEntry entry && deleted.Contains(message.Id))
                 record = entry with { Deleted = true, Text = "", Reactions = null, Losses = [] };

@@ -23,21 +23,27 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
 
     public long Id { get; } = IdOf(Json, "ts");
 
-    /// <summary>A user's id or a bot's; null for none.</summary>
-    public string? Author => Json.Text("user") ?? Json.Text("comment", "user") ?? Json.Text("bot_id");
+    /// <summary>
+    /// A user's id or a bot's; null for none. A webhook is one author for each name that it posts under.
+    /// </summary>
+    public string? Author =>
+        Json.Text("user")
+        ?? Json.Text("comment", "user")
+        ?? (Webhook is var (bot, name) ? $"{bot}-{ArchiveCheck.HashOf(name)[..6]}" : Json.Text("bot_id"));
 
     /// <summary>The user or bot whose name the record gives; null for none.</summary>
-    public (string Id, string Name)? Named =>
+    public ArchiveUser? Named =>
         (Subtype, Json.Text("bot_id"), Json.Text("text")?.Split('|', '>')) switch
         {
-            ("bot_add", { } bot, [_, var integration, ""]) => (bot, integration),
+            ("bot_add", { } bot, [_, var integration, ""]) => new(bot, integration),
+            _ when Webhook is var (bot, name) => new(Author!, name) { Aliases = [bot] },
             _ when Author is { } author
                     && (
                         Json.Text("user_profile", "real_name")
                         ?? Json.Text("bot_profile", "name")
                         ?? Json.Text("username")
                     )
-                        is { } name => (author, name),
+                        is { } name => new(author, name),
             _ => null,
         };
 
@@ -46,6 +52,12 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         Subtype == "message_deleted" ? Math.Max(IdOf(Json, "original_ts"), IdOf(Json.At("original"), "ts")) : 0;
 
     private string Subtype => Json.Text("subtype") ?? "";
+
+    private (string Bot, string Name)? Webhook =>
+        (Json.Text("user") ?? Json.Text("comment", "user"), Json.Text("bot_id"), Json.Text("username"))
+            is (null, { } bot, { } name)
+            ? (bot, name)
+            : null;
 
     public static long IdOf(JsonElement json, string field) =>
         json.Number(field) is >= 1 and < SecondsMax and var seconds ? (long)(seconds * 1_000_000) * IdsPerTime : 0;
@@ -122,6 +134,9 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         return text.Length > 0 ? text : attachment.Text("fallback") ?? "";
     }
 
+    private static bool IsPreview(JsonElement attachment) =>
+        attachment.Is("is_app_unfurl") || (attachment.Text("from_url") ?? attachment.Text("original_url")) is not null;
+
     private static string QuoteOf(JsonElement forwarded, string text)
     {
         var author = forwarded.Text("author_name") ?? forwarded.Text("author_subname");
@@ -154,11 +169,7 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         {
             var isShared = attachment.Is("is_share");
             var text = markup.ToMarkdown(TextOfAttachment(attachment));
-            if (
-                !isShared
-                && own is not null
-                && (attachment.Text("from_url") ?? attachment.Text("original_url")) is not null
-            )
+            if (!isShared && own is not null && IsPreview(attachment))
                 losses.Add(SourceReasons.Preview);
             else
                 parts.Add(isShared ? QuoteOf(attachment, text) : text);

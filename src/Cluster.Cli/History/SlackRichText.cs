@@ -1,5 +1,5 @@
-using System.Text;
 using System.Text.Json;
+using static ActorCluster.Cli.History.MarkedText;
 
 namespace ActorCluster.Cli.History;
 
@@ -13,35 +13,16 @@ internal sealed class SlackRichText(SlackText markup, string text)
 {
     private const int IndentMax = 8;
 
-    private static readonly (string Style, string Marks)[] s_marks =
+    private static readonly (string Name, Style Style)[] s_styles =
     [
-        ("strike", "~~"),
-        ("bold", "**"),
-        ("italic", "_"),
+        ("strike", Style.Strike),
+        ("bold", Style.Bold),
+        ("italic", Style.Italic),
+        ("code", Style.Code),
     ];
 
     public string ToMarkdown(JsonElement block) =>
         string.Join('\n', block.Items("elements").Select(part => PartOf(part).TrimEnd('\n'))).Trim('\n');
-
-    /// <summary>The elements emphasize only whole words, so other emphasis is dropped.</summary>
-    private static void AppendEmphasized(StringBuilder line, string words, string marks, char next)
-    {
-        var core = words.Trim();
-        var start = words.Length - words.TrimStart().Length;
-        line.Append(words[..start]);
-        var after = words[(start + core.Length)..];
-        var isWhole =
-            core.Any(char.IsLetterOrDigit)
-            && (line.Length == 0 || char.IsWhiteSpace(line[^1]) || line[^1] == '(')
-            && (after.Length > 0 || char.IsWhiteSpace(next) || ".,;:!?)".Contains(next));
-        line.Append(isWhole ? $"{marks}{core}{string.Concat(marks.Reverse())}" : core).Append(after);
-    }
-
-    private static string MarksOf(JsonElement element) =>
-        element.At("style").Is("code") ? "`"
-        : element.Text("type") == "text"
-            ? string.Concat(s_marks.Where(one => element.At("style").Is(one.Style)).Select(one => one.Marks))
-        : "";
 
     private string PartOf(JsonElement part) =>
         part.Text("type") switch
@@ -63,36 +44,16 @@ internal sealed class SlackRichText(SlackText markup, string text)
         return $"{indent}{(list.Text("style") == "ordered" ? $"{number}." : "-")} {InlineOf(item).TrimEnd('\n')}";
     }
 
-    private string InlineOf(JsonElement section)
-    {
-        List<(string Text, string Marks)> runs = [];
-        foreach (var element in section.Items("elements"))
-        {
-            var marks = MarksOf(element);
-            var words = TextOf(element, isCode: marks == "`");
-            if (runs is [.., var last] && last.Marks == marks)
-                runs[^1] = (last.Text + words, marks);
-            else if (words.Length > 0)
-                runs.Add((words, marks));
-        }
+    private string InlineOf(JsonElement section) =>
+        MarkedText.ToMarkdown(string.Concat(section.Items("elements").Select(MarkedOf)));
 
-        var result = new StringBuilder();
-        foreach (var (index, (words, marks)) in runs.Index())
-        {
-            var lines = words.Split('\n');
-            foreach (var (number, line) in lines.Index())
-            {
-                result.Append(number > 0 ? "\n" : "");
-                var next = number == lines.Length - 1 && index < runs.Count - 1 ? runs[index + 1].Text[0] : '\n';
-                if (marks == "`")
-                    result.Append(line.Length == 0 || line.Contains('`') ? line : $"`{line}`");
-                else
-                    AppendEmphasized(result, line, marks, next);
-            }
-        }
-
-        return result.ToString();
-    }
+    /// <summary>Markers around a mention would hide it, so only a text gets emphasis.</summary>
+    private string MarkedOf(JsonElement element) =>
+        s_styles
+            .Where(one =>
+                element.At("style").Is(one.Name) && (one.Style == Style.Code || element.Text("type") == "text")
+            )
+            .Aggregate(TextOf(element, element.At("style").Is("code")), (marked, one) => Mark(one.Style, marked));
 
     private string TextOf(JsonElement element, bool isCode) =>
         element.Text("type") switch
@@ -107,7 +68,7 @@ internal sealed class SlackRichText(SlackText markup, string text)
             ),
             _ when element.Text("url") is { } url => isCode
                 ? element.Text("text") ?? url
-                : LinkText.Of(element.Text("text"), url),
+                : Link(element.Text("text"), url),
             _ => element.Text("text") ?? element.Text("fallback") ?? element.Text("value") ?? "",
         };
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using static ActorCluster.Cli.History.MarkedText;
 
 namespace ActorCluster.Cli.History;
 
@@ -16,13 +17,13 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             .Replace("&gt;", ">", StringComparison.Ordinal)
             .Replace("&amp;", "&", StringComparison.Ordinal);
 
-    public string ToMarkdown(string text) => Unescape(Convert(text)).Trim('\n');
+    public string ToMarkdown(string text) => MarkedText.ToMarkdown(Unescape(Convert(text))).Trim('\n');
 
     /// <summary>For a topic, which is never formatted.</summary>
     public string ToPlain(string text) =>
         Unescape(
             Tokens()
-                .Replace(text, match => match.Groups["tag"].Success ? TagOf(match.Groups["tag"].Value, isPlain: true)
+                .Replace(text, match => match.Groups["tag"].Success ? TagOf(match.Groups["tag"].Value, LinkText.PlainOf)
                     : match.Groups["emoji"].Success ? EmojiCodes.Find(match.Groups["emoji"].Value) ?? match.Value
                     : match.Value)
         );
@@ -41,21 +42,23 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
 
         return match.Value[0] switch
         {
-            '`' => InCode(match.Value),
-            '<' => TagOf(match.Groups["tag"].Value, isPlain: false),
+            '`' => Mark(Style.Code, InCode(match.Value[1..^1])),
+            '<' => TagOf(match.Groups["tag"].Value, Link),
             ':' => EmojiCodes.Find(match.Groups["emoji"].Value) ?? match.Value,
-            '*' => $"**{Convert(match.Value[1..^1])}**",
-            '~' => $"~~{Convert(match.Value[1..^1])}~~",
+            '*' => Mark(Style.Bold, Convert(match.Value[1..^1])),
+            '_' => Mark(Style.Italic, Convert(match.Value[1..^1])),
+            '~' => Mark(Style.Strike, Convert(match.Value[1..^1])),
             '&' => "> ",
             _ => "- ",
         };
     }
 
-    private string InCode(string code) => Tags().Replace(code, tag => TagOf(tag.Groups["tag"].Value, isPlain: true));
+    private string InCode(string code) =>
+        Tags().Replace(code, tag => TagOf(tag.Groups["tag"].Value, (label, url) => label ?? url));
 
-    private string TagOf(string tag, bool isPlain)
+    private string TagOf(string tag, Func<string?, string, string> linkOf)
     {
-        var parts = tag.Split('|', 2);
+        var parts = tag.Split('|', 2, StringSplitOptions.TrimEntries);
         var label = parts is [_, { Length: > 0 } given] ? given : null;
         return parts[0] switch
         {
@@ -63,7 +66,7 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             ['#', .. var channel] => $"#{names.GetValueOrDefault(channel) ?? label ?? channel}",
             "!here" or "!channel" or "!everyone" => $"@{parts[0][1..]}",
             ['!', .. var special] => label ?? $"@{special.Split('^')[^1]}",
-            var url => isPlain ? label ?? url : LinkText.Of(label, url),
+            var url => linkOf(label, url),
         };
     }
 
@@ -77,6 +80,7 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             | {{Tag}}
             | :(?<emoji>[a-z0-9_+'-]{1,80}(?:::skin-tone-[2-6])?):
             | (?<![\w*])\*(?=[^\s*])[^*\n`]*(?<=\S)\*(?![\w*])
+            | (?<!\w)_(?=[^\s_])[^_\n`<:]*(?<=\S)_(?!\w)
             | (?<![\w~])~(?=[^\s~])[^~\n`]*(?<=\S)~(?![\w~])
             | ^(?:&gt;){1,3}[ ]?
             | (?<=^[ ]{0,20})[•◦▪]\ufe0e?[ ]

@@ -183,7 +183,7 @@ internal static class HistoryVerb
     {
         var opened = site.Open(parseResult) with
         {
-            LacksImportTable = options.IsDryRun && !site.Tables.Contains(ImportTable.Name),
+            LacksImportTable = options.IsDryRun && !site.Tables.Contains(MappedUsers.Name),
         };
         using var journal = opened.Journal;
         using var writer = options.IsDryRun ? null : opened.Writer.Writer;

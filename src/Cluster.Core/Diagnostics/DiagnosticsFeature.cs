@@ -51,6 +51,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
             ownRegionNames,
             context.Warnings,
             context.Tasks,
+            node.Times,
             node.Clock,
             context.Log
         )
@@ -58,7 +59,7 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
             LoggedWarnings = context.SettingWarnings,
             OnlyReports = !node.OwnsCluster,
         };
-        return _diagnostics.StartAsync(node.Times.DiagnosticsInterval);
+        return _diagnostics.StartAsync();
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)

@@ -23,6 +23,7 @@ namespace ActorCluster.Diagnostics;
 /// </param>
 /// <param name="warnings">Returns the current warnings of the node's features.</param>
 /// <param name="tasks">Runs the node's background tasks, and reports their failures.</param>
+/// <param name="times">The interval of the rounds, and how long a region may lack its coordinator.</param>
 /// <param name="clock">Times the rounds. A round is one periodic run of all checks.</param>
 /// <param name="log">Receives each finding once.</param>
 internal sealed class NodeDiagnostics(
@@ -32,15 +33,15 @@ internal sealed class NodeDiagnostics(
     ImmutableArray<string> ownTypes,
     Func<IEnumerable<Finding>> warnings,
     TaskRunner tasks,
+    NodeTimes times,
     TimeProvider clock,
     ILogger log
 )
 {
-    // These thresholds count consecutive rounds in which a region has no coordinator. The oldest node, which should
-    // host the coordinator, restarts first, because its restart may fix the regions of all other nodes.
-    private const int ReportAfterRounds = 2;
-    private const int RestartOldestAfterRounds = 3;
-    private const int RestartAfterRounds = 6;
+    // These thresholds are multiples of NodeTimes.NoCoordinatorAfter. The oldest node, which should host the
+    // coordinator, restarts first, because its restart may fix the regions of all other nodes.
+    private const double RestartOldestAfter = 1.5;
+    private const double RestartAfter = 3;
 
     /// <summary>The number of newest journal events that are checked for duplicates.</summary>
     private const int NewestEvents = 100_000;
@@ -48,7 +49,7 @@ internal sealed class NodeDiagnostics(
     private readonly RegionChecks _regions = new(system);
     private long _lastUnstableAt;
     private int _failedWrites;
-    private Dictionary<string, int> _roundsWithoutCoordinator = [];
+    private Dictionary<string, TimeSpan> _timeWithoutCoordinator = [];
     private HashSet<RegionChecks.DuplicateEntity> _previousDuplicates = [];
     private List<Finding> _databaseFindings = [];
     private ImmutableArray<Finding> _findings = [];
@@ -80,13 +81,17 @@ internal sealed class NodeDiagnostics(
     public bool IsUnfenced => _databaseFindings.Exists(static f => f.IsFault);
 
     /// <summary>Checks the database once, and then starts the periodic rounds of all checks.</summary>
-    public async Task StartAsync(TimeSpan interval)
+    public async Task StartAsync()
     {
         await PublishFindingsAsync([]).ConfigureAwait(false);
         _ = Task.Run(async () =>
         {
             while (
-                await Task.WhenAny(membership.Ended, system.WhenTerminated, Task.Delay(interval, clock))
+                await Task.WhenAny(
+                        membership.Ended,
+                        system.WhenTerminated,
+                        Task.Delay(times.DiagnosticsInterval, clock)
+                    )
                     .ConfigureAwait(false)
                     is var first
                 && first != membership.Ended
@@ -210,9 +215,10 @@ internal sealed class NodeDiagnostics(
             duplicates = [];
         }
 
-        _roundsWithoutCoordinator = withoutCoordinator.ToDictionary(
+        // Each round counts as one interval, so a pause of the process adds nothing.
+        _timeWithoutCoordinator = withoutCoordinator.ToDictionary(
             type => type,
-            type => _roundsWithoutCoordinator.GetValueOrDefault(type) + 1
+            type => _timeWithoutCoordinator.GetValueOrDefault(type) + times.DiagnosticsInterval
         );
         var persistent = duplicates
             .Intersect(_previousDuplicates)
@@ -221,10 +227,10 @@ internal sealed class NodeDiagnostics(
             .ToList();
         _previousDuplicates = duplicates;
 
-        var restartAfter = isOldest ? RestartOldestAfterRounds : RestartAfterRounds;
+        var restartAfter = times.NoCoordinatorAfter * (isOldest ? RestartOldestAfter : RestartAfter);
         if (
             !OnlyReports
-            && ownTypes.FirstOrDefault(type => _roundsWithoutCoordinator.GetValueOrDefault(type) >= restartAfter)
+            && ownTypes.FirstOrDefault(type => _timeWithoutCoordinator.GetValueOrDefault(type) >= restartAfter)
                 is { } regionName
         )
             Restart($"its region {regionName} cannot find a coordinator");
@@ -245,8 +251,8 @@ internal sealed class NodeDiagnostics(
         return
         [
             .. rememberEntitiesFindings,
-            .. _roundsWithoutCoordinator
-                .Where(o => o.Value >= ReportAfterRounds)
+            .. _timeWithoutCoordinator
+                .Where(o => o.Value >= times.NoCoordinatorAfter)
                 .Select(o => DescribeMissingCoordinator(o.Key)),
             .. persistent.Select(t => DescribeDuplicate(t.Key, members)),
         ];

@@ -47,6 +47,8 @@ internal sealed class FeedFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
+    public IReadOnlyList<FeedSetup> Setups => _setups;
+
     public override IEnumerable<Finding?> Warnings =>
         _controllers.Select(named => Finding.Warning(Codes.FeedStuck, named.Value.Warning, named.Key));
 
@@ -78,19 +80,24 @@ internal sealed class FeedFeature(
             )
         );
 
-    /// <summary>Adds a feed that calls a handler for messages that stay unread.</summary>
+    /// <summary>
+    /// Adds a feed that calls a handler for messages that stay unread. With an <paramref name="audience"/>, only those
+    /// users get notices.
+    /// </summary>
     /// <inheritdoc cref="Add" path="/exception" />
     public void AddNotices(
         string name,
         FeedOptions options,
-        Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle
-    ) => AddNotices(name, options, inbox.ReplyNotices, handle);
+        Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle,
+        INoticeAudience? audience = null
+    ) => AddNotices(name, options, inbox.ReplyNotices, handle, audience);
 
     private void AddNotices(
         string name,
         FeedOptions options,
         bool withReplies,
-        Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle
+        Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle,
+        INoticeAudience? audience = null
     )
     {
         var notices = new UnreadNotices(journal, withReplies);
@@ -99,9 +106,12 @@ internal sealed class FeedFeature(
                 notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel))
             )
             {
-                Recipients = (_, message, _) => notices.FindRecipientsAsync(message),
+                Recipients = (_, message, _) =>
+                    audience?.NarrowAsync(() => notices.FindRecipientsAsync(message))
+                    ?? notices.FindRecipientsAsync(message),
                 Wants = UnreadNotices.IsMessage,
                 Delay = inbox.NoticeDelay,
+                Notices = PendingNotices.Unread,
                 WaitsForStreams = true,
             }
         );
@@ -126,6 +136,7 @@ internal sealed class FeedFeature(
                     ),
                 Wants = feedEvent => MissedMessages.MayHaveRecipients(feedEvent, withReplies),
                 Delay = MissedMessages.Delay,
+                Notices = PendingNotices.Missed,
                 NeedsPresence = true,
                 WaitsForStreams = true,
             }
@@ -136,7 +147,7 @@ internal sealed class FeedFeature(
     {
         var sender = new RoomWebhook(options);
         var feed = $"webhook-{name.ToLowerInvariant()}";
-        if (options.Types.Any(type => type is not (WebhookBody.Missed or WebhookBody.Unread)))
+        if (options.Types.Except(WebhookBody.Derived).Any())
         {
             Add(
                 new FeedSetup(feed, options.Feed, (_, feedEvent, _, cancel) => sender.HandleAsync(feedEvent, cancel))

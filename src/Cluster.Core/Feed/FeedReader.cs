@@ -25,6 +25,9 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 
     public bool IsImported { get; init; }
 
+    /// <summary>Whether a transfer has brought the event, and left its notice to this cluster.</summary>
+    public bool IsTransferred { get; init; }
+
     /// <summary>Since when the row has waited, in ticks. An imported row has the time of its original.</summary>
     public long WaitsSince => IsImported ? DateTime.UtcNow.Ticks : Created;
 
@@ -57,7 +60,12 @@ internal readonly record struct FeedRow(long Position, long Created, string? Roo
 /// </remarks>
 /// <param name="store">The database.</param>
 /// <param name="kind">The kind whose entities are read; null for rooms and conferences.</param>
-internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
+/// <param name="notices">The notices that the handler sends, for which it gets transferred events too.</param>
+internal sealed class FeedReader(
+    StoreAddress store,
+    EntityKind? kind = null,
+    PendingNotices notices = PendingNotices.None
+)
 {
     /// <summary>The most rows that one read returns.</summary>
     public const int RowsMax = 5_000;
@@ -214,10 +222,11 @@ internal sealed class FeedReader(StoreAddress store, EntityKind? kind = null)
         try
         {
             var stored = eventRow.Decode();
-            return stored.Import is null
+            return stored.Import is not { } mark || (mark.Pending & notices) != PendingNotices.None
                 ? read with
                 {
                     Item = stored.ToItem(read.Seq),
+                    IsTransferred = stored.Import is not null,
                 }
                 : read with
                 {

@@ -55,7 +55,7 @@ internal sealed class FeedRun : IAsyncDisposable
         _cursor = new FeedCursor(connection, setup.Name);
         _progressTable = new FeedProgressTable(connection.Store);
         _stuckTable = new StuckEventTable(connection.Store);
-        _reader = new FeedReader(connection.Store, setup.Entities?.Kind);
+        _reader = new FeedReader(connection.Store, setup.Entities?.Kind, setup.Notices);
         _workers = new FeedWorkers(setup, delivery, _reader, term, stop);
     }
 

@@ -1,4 +1,5 @@
 using ActorCluster.Entities;
+using ActorCluster.Rooms;
 
 namespace ActorCluster.Feed;
 
@@ -33,6 +34,9 @@ internal sealed record FeedSetup(
 
     /// <summary>How old an event must be before it is delivered.</summary>
     public TimeSpan Delay { get; init; }
+
+    /// <summary>The kind of notices that it sends; none for an ordinary handler.</summary>
+    public PendingNotices Notices { get; init; }
 
     /// <summary>
     /// Replaces <see cref="Handle"/> for a handler of a kind of entity. Each entity then takes the place of a room

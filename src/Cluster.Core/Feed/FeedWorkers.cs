@@ -157,6 +157,10 @@ internal sealed class FeedWorkers : IAsyncDisposable
             return null;
         if (_setup.Delay <= TimeSpan.Zero)
             return TimeSpan.Zero;
+
+        // Users who have moved here with the event are offline until they have reconnected.
+        if (row.IsTransferred && _setup.NeedsPresence)
+            return Now + _setup.Delay;
         var remaining = DateTimeOffset.FromUnixTimeMilliseconds(row.AtUnixMs) + _setup.Delay - DateTimeOffset.UtcNow;
 
         // The wait is capped, because the clock of the room's node may be ahead.

@@ -18,7 +18,11 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
     /// <summary>The capability of nodes whose feeds skip imported events.</summary>
     public const string Capability = "actorcluster:history";
 
-    public static readonly IReadOnlyList<Migration> Tables = [new("history", 1, ImportTable.Statements)];
+    public static readonly IReadOnlyList<Migration> Tables =
+    [
+        new("history", 1, ImportTable.Statements),
+        new("history", 2, MappedUsers.Statements),
+    ];
 
     private const string AnnouncerCapability = "actorcluster:imports";
     private const string RetentionPrefix = "actorcluster:retention=";

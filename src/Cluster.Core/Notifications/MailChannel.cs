@@ -35,7 +35,7 @@ internal sealed class MailChannel(MailOptions options) : IChannel
 
         var server = options.ServerUrl!;
         var security = ChooseSecurity(server);
-        using var client = new LenientSmtpClient();
+        using var client = new SmtpClient();
         if (options.RootCertificate.Length > 0)
         {
             // A private certificate authority seldom publishes a reachable revocation list.
@@ -47,9 +47,10 @@ internal sealed class MailChannel(MailOptions options) : IChannel
         await client.ConnectAsync(server.IdnHost, Math.Max(0, server.Port), security, cancel).ConfigureAwait(false);
         if (options.User.Length > 0)
             await client.AuthenticateAsync(options.User, options.Password, cancel).ConfigureAwait(false);
-        await client.SendAsync(mail, cancel).ConfigureAwait(false);
+        var request = new LenientRequest(mail);
+        await client.SendAsync(request, cancel).ConfigureAwait(false);
         await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(false);
-        return client.Rejection;
+        return request.Rejection;
     }
 
     private SecureSocketOptions ChooseSecurity(Uri server)
@@ -85,7 +86,7 @@ internal sealed class MailChannel(MailOptions options) : IChannel
         return chain.Build(serverCertificate);
     }
 
-    private sealed class LenientSmtpClient : SmtpClient
+    private sealed class LenientRequest(MimeMessage mail) : SmtpSendRequest(mail)
     {
         /// <summary>
         /// Describes the first rejected recipient, if any. It gives a position instead of the address, because
@@ -96,15 +97,11 @@ internal sealed class MailChannel(MailOptions options) : IChannel
         /// <summary>
         /// Records the rejection instead of throwing, so that one full mailbox does not block the mail for all others.
         /// </summary>
-        protected override void OnRecipientNotAccepted(
-            MimeMessage message,
-            MailboxAddress mailbox,
-            SmtpResponse response
-        ) =>
+        public override void OnRecipientNotAccepted(MailboxAddress mailbox, SmtpResponse response) =>
             Rejection ??=
-                $"the server rejected recipient {message.To.IndexOf(mailbox) + 1} "
+                $"the server rejected recipient {Message.To.IndexOf(mailbox) + 1} "
                 + $"with {(int)response.StatusCode} {response.StatusCode}";
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new IOException(Rejection);
+        public override void OnNoRecipientsAccepted() => throw new IOException(Rejection);
     }
 }

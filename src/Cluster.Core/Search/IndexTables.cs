@@ -72,13 +72,39 @@ internal sealed class IndexTables(StoreAddress store)
 
     /// <summary>Reads the live segments, the oldest first.</summary>
     public Task<List<Segment>> ReadLiveSegmentsAsync(StoreReader reader) =>
+        ReadSegmentsAsync(reader, "ORDER BY after_position");
+
+    /// <summary>Reads the live segments that may have a query's messages below a position, the newest first.</summary>
+    public Task<List<Segment>> ReadSegmentsBelowAsync(StoreReader reader, long before, MessageQuery query, int limit) =>
+        ReadSegmentsAsync(
+            reader,
+            """
+            AND after_position + 1 < @before AND newest >= @since AND oldest < @until
+            ORDER BY after_position DESC LIMIT @limit
+            """,
+            ("before", before),
+            ("since", query.Since),
+            ("until", query.Until),
+            ("limit", limit)
+        );
+
+    /// <summary>Reads the last journal position that the index covers; 0 for none.</summary>
+    public async Task<long> ReadEndAsync(StoreReader reader) =>
+        (
+            await reader
+                .ReadAsync(new($"SELECT {End}") { IsLookup = true }, row => row.GetInt64(0))
+                .ConfigureAwait(false)
+        )[0];
+
+    private Task<List<Segment>> ReadSegmentsAsync(StoreReader reader, string rest, params (string, object)[] values) =>
         reader.ReadAsync(
             new StoreStatement(
                 $"""
                 SELECT id, after_position, last_position, parts, messages, oldest, newest, is_full,
                     rebuild_at BETWEEN 1 AND {store.Sql.NowMs}
-                FROM {Segments} WHERE live = 1 ORDER BY after_position
-                """
+                FROM {Segments} WHERE live = 1 {rest}
+                """,
+                values
             ),
             row => new Segment(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2))
             {
@@ -116,6 +142,8 @@ internal sealed class IndexTables(StoreAddress store)
     public string CountOutdated =>
         $"SELECT {string.Join(" + ", CurrentAndPrevious.Select(index => index.OutdatedCount))}";
 
+    private string End => $"(SELECT coalesce(max(last_position), 0) FROM {Segments} WHERE live = 1)";
+
     private string OutdatedCount => $"(SELECT count(*) FROM {Segments} WHERE rebuild_at = {RebuildNow})";
 
     private IndexTables[] CurrentAndPrevious => [new(store), Previous(store)];
@@ -137,9 +165,7 @@ internal sealed class IndexTables(StoreAddress store)
         [
             new(
                 $"""
-                UPDATE {State} SET version = version +
-                    CASE WHEN @last > (SELECT coalesce(max(last_position), 0) FROM {Segments} WHERE live = 1)
-                    THEN 1 ELSE 0 END
+                UPDATE {State} SET version = version + CASE WHEN @last > {End} THEN 1 ELSE 0 END
                 """,
                 ("last", last)
             ),

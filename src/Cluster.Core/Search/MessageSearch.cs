@@ -121,8 +121,7 @@ internal sealed class MessageSearch : IMessageSearch
         const int MaxAttempts = 5;
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            var segments = await _tables.ReadLiveSegmentsAsync(_reader).ConfigureAwait(false);
-            var indexed = segments.LastOrDefault()?.Last ?? 0;
+            var indexed = await _tables.ReadEndAsync(_reader).ConfigureAwait(false);
             before = Math.Min(Math.Min(before, page.Reached), await _rows.HeadAsync().ConfigureAwait(false) + 1);
 
             // First read the events that are newer than the index directly from the journal.
@@ -137,20 +136,8 @@ internal sealed class MessageSearch : IMessageSearch
                 return page.WantsMore ? page.Page with { Before = lowest } : page.Page;
             try
             {
-                var wanted = segments.FindAll(segment =>
-                    segment.After + 1 < before
-                    && segment.Newest >= page.Query.Since
-                    && segment.Oldest < page.Query.Until
-                );
-                wanted.Reverse();
-                var searched = wanted[..Math.Min(wanted.Count, Sizes.SegmentsMax)];
-                await SearchSegmentsAsync(page, searched, before).ConfigureAwait(false);
-                return page.WantsMore && searched.Count < wanted.Count
-                    ? page.Page with
-                    {
-                        Before = await cursorOf(searched[^1].After + 1).ConfigureAwait(false),
-                    }
-                    : page.Page;
+                var next = await SearchSegmentsAsync(page, before, indexed).ConfigureAwait(false);
+                return next > 0 ? page.Page with { Before = await cursorOf(next).ConfigureAwait(false) } : page.Page;
             }
             catch (IndexChangedException)
             {
@@ -162,7 +149,10 @@ internal sealed class MessageSearch : IMessageSearch
     }
 
     /// <summary>Checks the candidates that the segments list, the newest first, until the page is complete.</summary>
-    private async Task SearchSegmentsAsync(PageCollector page, List<Segment> segments, long before)
+    /// <returns>
+    /// The position below which the search goes on, if it has ended at <see cref="IndexSizes.SegmentsMax"/>; otherwise 0.
+    /// </returns>
+    private async Task<long> SearchSegmentsAsync(PageCollector page, long before, long indexed)
     {
         var lookup = new IndexLookup(
             _tables,
@@ -174,15 +164,20 @@ internal sealed class MessageSearch : IMessageSearch
         // Both batch sizes start small and grow. A common word fills the page from the first few candidates, while a
         // rare word needs all segments.
         var candidatesPerBatch = 32;
-        for (
-            int done = 0, count = 1;
-            done < segments.Count && page.WantsMore;
-            done += count, count = Math.Min(4 * count, MaxSegmentsPerBatch)
-        )
+        for (int done = 0, count = 1; page.WantsMore; count = Math.Min(4 * count, MaxSegmentsPerBatch))
         {
-            var candidates = await lookup
-                .FindCandidatesAsync(segments[done..Math.Min(segments.Count, done + count)])
+            if (done == Sizes.SegmentsMax)
+                return before;
+            var segments = await _tables
+                .ReadSegmentsBelowAsync(_reader, before, page.Query, Math.Min(count, Sizes.SegmentsMax - done))
                 .ConfigureAwait(false);
+
+            // There are also none if the index has just been deleted.
+            if (segments.Count == 0)
+                return await _tables.ReadEndAsync(_reader).ConfigureAwait(false) < indexed
+                    ? throw new IndexChangedException()
+                    : 0;
+            var candidates = await lookup.FindCandidatesAsync(segments).ConfigureAwait(false);
             candidates.RemoveAll(position => position >= before);
             for (var at = 0; at < candidates.Count && page.WantsMore; at += candidatesPerBatch)
             {
@@ -193,7 +188,12 @@ internal sealed class MessageSearch : IMessageSearch
                     )
                     .ConfigureAwait(false);
             }
+
+            done += segments.Count;
+            before = segments[^1].After + 1;
         }
+
+        return 0;
     }
 
     /// <summary>

@@ -6,8 +6,8 @@ using Microsoft.Extensions.Hosting;
 namespace ActorCluster.Hosting;
 
 /// <summary>
-/// Finds the exception of a <see cref="BackgroundService"/> that has stopped its host. .NET only logs it, so the
-/// process would exit with 0, and no service manager would restart it.
+/// Finds the exception of a <see cref="BackgroundService"/> that has stopped its host. .NET throws it only after
+/// the node has left, and not at all during the start. The process would then exit with 0, and not be restarted.
 /// </summary>
 internal sealed class BackgroundFailure
 {

@@ -206,7 +206,7 @@ public static class ClusterNodeExtensions
     /// </summary>
     /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
     /// <param name="configure">
-    /// Is called several times. The node then sets the host, the login and the initializer, and turns multiplexing off.
+    /// Is called several times. The node then sets the host, the login and the initializer.
     /// </param>
     /// <exception cref="ArgumentException"><c>NoResetOnClose</c> is turned off.</exception>
     /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />

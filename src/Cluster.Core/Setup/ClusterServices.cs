@@ -7,6 +7,7 @@ using ActorCluster.Controllers;
 using ActorCluster.Diagnostics;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
+using ActorCluster.Feed;
 using ActorCluster.History;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
@@ -15,6 +16,7 @@ using ActorCluster.Media.Janus;
 using ActorCluster.Membership;
 using ActorCluster.Placement;
 using ActorCluster.Presence;
+using ActorCluster.Reports;
 using ActorCluster.Rooms;
 using ActorCluster.Sessions;
 using ActorCluster.Users;
@@ -31,7 +33,8 @@ public static class ClusterServices
     /// <summary>
     /// Adds <see cref="IChatRooms"/>, <see cref="IConferences"/>, <see cref="IPresence"/>, <see cref="IControllers"/>,
     /// <see cref="IJobs"/>, <see cref="IClientSessions"/>, <see cref="IUserData"/>, <see cref="IDrains"/>,
-    /// <see cref="IEffects"/>, <see cref="IChatHistory"/> and <see cref="IEntities{TState, TCommand, TEvent}"/> for the
+    /// <see cref="IEffects"/>, <see cref="IChatHistory"/>, <see cref="IRoomTransfers"/> and
+    /// <see cref="IEntities{TState, TCommand, TEvent}"/> for the
     /// actor system that <c>AddAkka</c> creates. The gateway's <c>AddClusterGateway</c> includes it.
     /// </summary>
     /// <remarks>
@@ -83,6 +86,8 @@ public static class ClusterServices
                 provider.GetService<TimeProvider>() ?? TimeProvider.System
             ))
             .AddSingleton<IChatRooms, ChatRoomClient>()
+            .AddFeature<ReportsFeature>()
+            .AddSingleton<IReports, ReportClient>()
             .AddSingleton<IConferences, ConferenceClient>()
             .AddSingleton<IPresence, PresenceClient>()
             .AddSingleton<IClientSessions>(provider => new ClientSessions(
@@ -148,7 +153,9 @@ public static class ClusterServices
             )
             .AddSingleton<Audit>()
             .AddFeature<HistoryFeature>()
+            .AddFeature<FeedFeature>()
             .AddSingleton<IChatHistory, HistoryClient>()
+            .AddSingleton<IRoomTransfers, TransferClient>()
             .AddSingleton<UserDataClient>()
             .AddSingleton<IUserData>(provider => provider.GetRequiredService<UserDataClient>())
             .TryAddSingleton<IOperator, Operator>();

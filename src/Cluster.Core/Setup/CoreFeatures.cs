@@ -18,6 +18,7 @@ using ActorCluster.Lifecycle;
 using ActorCluster.Notifications;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
+using ActorCluster.Reports;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Sharding;
@@ -61,7 +62,9 @@ internal static class CoreFeatures
             state.Store,
             options.Retention.JournalAge,
             state.Clock,
-            options.Inbox.ReplyNotices
+            options.Inbox.ReplyNotices,
+            options.Inbox.BlocksHide,
+            previewsSkipDeleted: options.Inbox.Reports
         );
         var limits = RoomSettingsOf(options);
         var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters)
@@ -86,8 +89,13 @@ internal static class CoreFeatures
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify, options.Data));
         var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence, options.Inbox));
+        var reports = node.Add(new ReportsFeature(state, host, roomJournal, new ReportEvents(jobs)));
         foreach (var (name, webhook) in options.Webhooks)
+        {
             feed.AddWebhook(name, webhook);
+            reports.Events.AddWebhook(name, webhook);
+        }
+
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));
         node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences], kinds));

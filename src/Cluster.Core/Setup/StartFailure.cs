@@ -29,6 +29,8 @@ internal static partial class StartFailure
         if (cause is DirectoryNotFoundException && assembly == "Microsoft.Extensions.FileProviders.Physical")
             return $"The folder {cause.Message} does not exist. "
                 + "Create it, or correct the setting that names it, such as --contentRoot.";
+        if (cause is ArgumentException { ParamName: "contentRootPath" } && assembly == "Microsoft.AspNetCore.Hosting")
+            return $"{cause.Message.Split(" (Parameter")[0]} Create it, or correct --contentRoot.";
         if (assembly.StartsWith("Microsoft.Extensions.Logging", StringComparison.Ordinal))
             return DescribeLoggingError(cause, thrower);
         var isKestrel =

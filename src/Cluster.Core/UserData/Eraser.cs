@@ -30,10 +30,6 @@ internal sealed class Eraser(
     EntityEraser entities
 )
 {
-    private const int MaxParallelRooms = 64;
-
-    /// <summary>The most times that a command is sent to a room that fails transiently.</summary>
-    private const int MaxAttempts = 3;
     private const int RowsPerCommit = 200;
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
 
@@ -42,7 +38,7 @@ internal sealed class Eraser(
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
     private readonly ErasureTable _table = new(journal.Store);
     private readonly IndexTables _index = new(journal.Store);
-    private readonly TrustedCalls _calls = new(host);
+    private readonly BulkCommands _rooms = new(host);
 
     private UserTraces Traces => new(_store, _reader, _user);
 
@@ -61,7 +57,8 @@ internal sealed class Eraser(
 
         // Leave all rooms, so that the user cannot add anything to a room while it is being searched.
         await foreach (var rooms in Traces.ListedAsync(stop).ConfigureAwait(false))
-            await InParallelAsync(rooms, room => TrySendAsync(room, new LeaveCommand(_user), stop), stop)
+            await BulkCommands
+                .InParallelAsync(rooms, room => _rooms.TrySendAsync(room, new LeaveCommand(_user), stop), stop)
                 .ConfigureAwait(false);
 
         await DeleteOpenAsync().ConfigureAwait(false); // Another answer may have begun until the leave.
@@ -87,7 +84,7 @@ internal sealed class Eraser(
 
         // The user's questions are deleted by now, so no further answer begins.
         await foreach (var (room, item) in related.OfBotsAsync().ConfigureAwait(false))
-            await TrySendAsync(room, ErasureRules.Deletion(item.Seq), stop).ConfigureAwait(false);
+            await _rooms.TrySendAsync(room, ErasureRules.Deletion(item.Seq), stop).ConfigureAwait(false);
 
         // Have the segments on hold rebuilt. The loop below waits until their old versions have been deleted.
         await WriteAsync(_index.ReleaseHolds, stop).ConfigureAwait(false);
@@ -106,7 +103,7 @@ internal sealed class Eraser(
         async Task DeleteOpenAsync()
         {
             await foreach (var (room, seq) in related.OpenAsync().ConfigureAwait(false))
-                await TrySendAsync(room, ErasureRules.Deletion(seq), stop).ConfigureAwait(false);
+                await _rooms.TrySendAsync(room, ErasureRules.Deletion(seq), stop).ConfigureAwait(false);
         }
     }
 
@@ -119,7 +116,8 @@ internal sealed class Eraser(
     /// <param name="stop">Stops the work.</param>
     public async Task RemoveRightsAsync(string remains, CancellationToken stop)
     {
-        await InEachRoomAsync(room => TrySendAsync(room, new EraseCommand(_user), stop), stop).ConfigureAwait(false);
+        await InEachRoomAsync(room => _rooms.TrySendAsync(room, new EraseCommand(_user), stop), stop)
+            .ConfigureAwait(false);
 
         // A room deletes the user's rows in these tables itself. Delete them here too, for rooms that cannot be
         // started. A name from the directory may be stored again until the last membership is gone.
@@ -150,7 +148,7 @@ internal sealed class Eraser(
                 async room =>
                 {
                     if (await Traces.EraseCommandAsOfAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
-                        await TrySendAsync(room, command, stop).ConfigureAwait(false);
+                        await _rooms.TrySendAsync(room, command, stop).ConfigureAwait(false);
                 },
                 stop
             )
@@ -171,13 +169,14 @@ internal sealed class Eraser(
     {
         var visited = new HashSet<string>(StringComparer.Ordinal);
         await foreach (var rooms in Traces.RoomsAsync(skipsMessages: true, stop).ConfigureAwait(false))
-            await InParallelAsync(rooms.FindAll(visited.Add), action, stop).ConfigureAwait(false);
+            await BulkCommands.InParallelAsync(rooms.FindAll(visited.Add), action, stop).ConfigureAwait(false);
     }
 
     private async Task EraseAsync(List<UserRow> rows, CancellationToken stop)
     {
         var toRewrite = new ConcurrentBag<UserRow>(rows.Where(row => row.Stored.Event is not SaidEvent));
-        await InParallelAsync(
+        await BulkCommands
+            .InParallelAsync(
                 rows.GroupBy(row => row.Room),
                 async room =>
                 {
@@ -186,7 +185,7 @@ internal sealed class Eraser(
                         await ClearTopicAsync(row, stop).ConfigureAwait(false);
                         foreach (var command in ErasureRules.CommandsFor(row, _user))
                         {
-                            if (!await TrySendAsync(row.Room, command, stop).ConfigureAwait(false))
+                            if (!await _rooms.TrySendAsync(row.Room, command, stop).ConfigureAwait(false))
                                 toRewrite.Add(row);
                         }
                     }
@@ -207,7 +206,8 @@ internal sealed class Eraser(
         if (ErasureRules.TopicOf(row.Stored.Event) is not { Length: > 0 } topic)
             return;
         if (await journal.Catalog.FindAsync(row.Room).ConfigureAwait(false) is [var room] && room.Topic == topic)
-            await TrySendAsync(row.Room, new ManageCommand("", RoomAct.Topic) { IsAdmin = true }, stop)
+            await _rooms
+                .TrySendAsync(row.Room, new ManageCommand("", RoomAct.Topic) { IsAdmin = true }, stop)
                 .ConfigureAwait(false);
     }
 
@@ -253,6 +253,9 @@ internal sealed class Eraser(
                     journal.Drafts.Forget(_user),
                     new StuckEventTable(_store).ForgetCauses,
                     DeleteUserRows(RoomSchema.DisplayNames),
+                    DeleteUserRows(PushTables.Devices),
+                    DeleteUserRows(PushTables.Waiting),
+                    .. ReportTables.Forget(_store, _user),
                 ],
                 stop
             )
@@ -270,35 +273,6 @@ internal sealed class Eraser(
             // No node hosts presence, so no node has the user's presence in memory.
         }
     }
-
-    /// <summary>Sends a command to a room. Returns false if the room rejects it permanently.</summary>
-    private async Task<bool> TrySendAsync(string room, RoomCommand command, CancellationToken stop, int attempt = 1)
-    {
-        try
-        {
-            return (await _calls.CommandAsync(room, command, once: null, stop).ConfigureAwait(false)).Refusal
-                == RoomRefusal.None;
-        }
-        catch (ChatRoomException cause) when (cause.IsTransient && attempt < MaxAttempts)
-        {
-            // The room's shard may still be waiting to be placed on a node. Retry here, because throwing would restart
-            // the work on all other rooms too.
-            await Task.Delay(s_pause, stop).ConfigureAwait(false);
-            return await TrySendAsync(room, command, stop, attempt + 1).ConfigureAwait(false);
-        }
-        catch (Exception cause)
-            when (cause is ChatRoomException { IsTransient: false } or InvalidOperationException or ArgumentException)
-        {
-            return false;
-        }
-    }
-
-    private static Task InParallelAsync<T>(IEnumerable<T> all, Func<T, Task> action, CancellationToken stop) =>
-        Parallel.ForEachAsync(
-            all,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelRooms, CancellationToken = stop },
-            (item, _) => new ValueTask(action(item))
-        );
 
     private Task WriteAsync(IReadOnlyList<StoreStatement> statements, CancellationToken stop) =>
         writer.WriteAsync(new StatementWork(statements, stop) { ExpectedRows = statements.Count }).WaitAsync(stop);

@@ -137,6 +137,17 @@ internal sealed class ErasureTable(StoreAddress store)
             MarkRightsRemoved(erasure),
         ];
 
+    /// <summary>Returns the statement that records an erasure whose remnants a transfer has just brought.</summary>
+    public StoreStatement MarkErasedElsewhere(string user, long at) =>
+        new(
+            $"""
+            INSERT INTO {_completions} VALUES(@user, @at, {_lastPosition}, 1)
+            ON CONFLICT (user_name) DO UPDATE SET position = excluded.position
+            """,
+            ("user", user),
+            ("at", at)
+        );
+
     /// <summary>Returns the statement that records that the id's rights have been removed too.</summary>
     public StoreStatement MarkRightsRemoved(UserErasure erasure) =>
         new(

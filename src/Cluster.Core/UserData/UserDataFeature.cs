@@ -35,6 +35,8 @@ internal sealed class UserDataFeature(
         new("erased", 1, store => new ErasureTable(store).CompletionStatements),
         new("account-events", 1, AccountEventTable.Statements),
         new("user-spans", 1, UserSpans.Statements),
+        new("push", 1, PushTables.Statements),
+        new("reports", 1, ReportTables.Statements),
     ];
 
     /// <summary>The capability of nodes that host at least one kind of room.</summary>

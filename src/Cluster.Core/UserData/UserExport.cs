@@ -155,6 +155,15 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
                 json.WriteString("lastSeen", DateTimeOffset.FromUnixTimeMilliseconds(status.SeenUnixMs));
         }
 
+        var devices = PushTables.ServicesOf(journal.Store, user);
+        if (await _reader.ReadAsync(devices, row => row.GetString(0)).ConfigureAwait(false) is [_, ..] services)
+        {
+            json.WriteStartArray("pushServices");
+            services.ForEach(json.WriteStringValue);
+            json.WriteEndArray();
+        }
+
+        await ReportTables.ExportAsync(json, journal.Store, _reader, user).ConfigureAwait(false);
         json.WriteStartArray("blocked");
         var after = "";
         while (
@@ -213,6 +222,7 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
     {
         var rows = new UserRows(journal.Store, _reader, user);
         var erasedUpTo = await new ErasureTable(journal.Store).ErasedUpToAsync(_reader, user).ConfigureAwait(false);
+        var reactions = new ImportedReactions(user);
         var position = 0L;
         var sinceSent = Stopwatch.StartNew();
         json.WriteStartArray();
@@ -220,6 +230,9 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
         {
             foreach (var row in found.Where(row => ErasureRules.BelongsToCurrentUser(row, user, erasedUpTo)))
                 ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missingSuffixes);
+            found.ForEach(reactions.Add);
+            if (reactions.IsFull)
+                WriteReactions();
 
             if (json.BytesPending > 0)
                 sinceSent.Restart();
@@ -235,6 +248,9 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
             position = reached;
         }
 
+        WriteReactions();
         json.WriteEndArray();
+
+        void WriteReactions() => reactions.Take().ForEach(one => ExportJson.WriteEvent(json, one.Room, one.Item));
     }
 }

@@ -31,6 +31,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
             DirectoryNames.Name,
             RoomSchema.Blocks,
             PresenceStore.Table,
+            PushTables.Devices,
             FileTables.FilesName,
             ErasureTable.Requests,
             ErasureTable.Completions,

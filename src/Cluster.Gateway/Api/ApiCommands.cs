@@ -49,24 +49,17 @@ internal sealed class ApiCommands
                 await call.ReplyAsync(json => json.WriteNumber("seq", reply.Seq)).ConfigureAwait(false);
                 return;
             }
-            // The remaining commands such as read are unordered, and their replies have no fields.
-            var request = ((UnorderedBinding)binding).CreateRequest(room, command);
-            await call.DispatchAsync((Request<Nothing>)request).ConfigureAwait(false);
-            call.Context.Response.StatusCode = StatusCodes.Status204NoContent;
+            var unordered = (UnorderedBinding)binding;
+            var context = new QueryContext(call.Gateway.Dispatcher, call.Caller, command);
+            var request = unordered.CreateRequest(room, command);
+            var fields = UserCall.ValueOrThrow(
+                await unordered.ExecuteToFieldsAsync(request, context).ConfigureAwait(false)
+            );
+            if (request is Request<Nothing>)
+                call.Context.Response.StatusCode = StatusCodes.Status204NoContent;
+            else
+                await call.ReplyAsync(fields).ConfigureAwait(false);
         };
-
-    public static async Task GuestLinkAsync(ApiCall call)
-    {
-        var command = await call.Input.CommandAsync(CommandNames.GuestLink).ConfigureAwait(false);
-        var binding = (UnorderedBinding)CommandBindings.Find(command.Name)!;
-        if (binding.Check(command) is { } incomplete)
-            throw new ApiProblem(incomplete);
-        var request = binding.CreateRequest(await call.ResolveRoomAsync().ConfigureAwait(false), command);
-        var fields = await binding
-            .ExecuteToFieldsAsync(request, new QueryContext(call.Gateway.Dispatcher, call.Caller, command))
-            .ConfigureAwait(false);
-        await call.ReplyAsync(UserCall.ValueOrThrow(fields)).ConfigureAwait(false);
-    }
 
     /// <summary>Returns the command with the fields from its route, or throws if the body contradicts them.</summary>
     private static ClientFrame.Command EnsureConsistent(ClientFrame.Command body, ClientFrame.Command routed)

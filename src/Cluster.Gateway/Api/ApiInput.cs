@@ -185,7 +185,7 @@ internal sealed class ApiInput(HttpRequest request)
     /// <summary>
     /// Reads the body and converts it to UTF-8 from the encoding that its byte order mark or Content-Type names.
     /// </summary>
-    private async Task<byte[]> ReadBodyAsync()
+    public async Task<byte[]> ReadBodyAsync()
     {
         using var bytes = new MemoryStream();
         var buffer = new byte[4_096];

@@ -59,7 +59,7 @@ internal static class ApiQueries
                 foreach (var room in rooms)
                 {
                     json.WriteStartObject();
-                    WriteAddressForAdmin(json, room.Room);
+                    RoomFrames.WriteAddressForAdmin(json, room.Room);
                     RoomFrames.WriteInfo(json, room);
                     json.WriteEndObject();
                 }
@@ -244,31 +244,14 @@ internal static class ApiQueries
     }
 
     /// <summary>Returns the page size that the request asks for, or the default.</summary>
-    private static long LimitOf(ApiCall call) => call.Input.Number("limit") ?? DefaultLimit;
+    public static long LimitOf(ApiCall call) => call.Input.Number("limit") ?? DefaultLimit;
 
     /// <summary>Returns the position before which a page of messages starts; 0 for the first page.</summary>
-    private static long BeforeOf(ApiCall call) =>
+    public static long BeforeOf(ApiCall call) =>
         call.Input.Cursor is { Length: > 0 } cursor
             ? ApiInput.ParseNumber("cursor", cursor)
             : call.Input.Number("before") ?? 0;
 
-    private static void WriteNext(Utf8JsonWriter json, string position) =>
+    public static void WriteNext(Utf8JsonWriter json, string position) =>
         json.WriteString("next", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(position)));
-
-    /// <summary>
-    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be a room admin
-    /// who is not one of those users.
-    /// </summary>
-    private static void WriteAddressForAdmin(Utf8JsonWriter json, string room)
-    {
-        if (RoomKey.KindOf(room) != RoomKind.Direct)
-        {
-            ServerFrames.WriteAddress(json, room);
-            return;
-        }
-        json.WriteStartArray("users");
-        foreach (var user in RoomKey.UsersOf(room))
-            json.WriteStringValue(user);
-        json.WriteEndArray();
-    }
 }

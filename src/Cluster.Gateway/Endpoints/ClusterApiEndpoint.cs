@@ -40,6 +40,12 @@ public static class ClusterApiEndpoint
             string[] methods = handle == ApiFiles.DownloadAsync ? [method, HttpMethods.Head] : [method];
             group.MapMethods(pattern, methods, context => ApiCall.ServeAsync(context, gatewayOf(), limited));
         }
+        var added = endpoints.ServiceProvider.GetServices<IApiRoutes>().SelectMany(package => package.Routes);
+        foreach (var (method, pattern, handle) in added)
+        {
+            var limited = limits.Wrap(pattern, handle);
+            group.MapMethods(pattern, [method], context => ApiCall.ServeAsync(context, gatewayOf(), limited));
+        }
         group.MapGet("/openapi.json", DescribeAsync);
         return group;
     }
@@ -59,6 +65,9 @@ public static class ClusterApiEndpoint
             ("GET", "/mentions", ApiQueries.MentionsAsync),
             ("GET", "/directory", ApiQueries.DirectoryAsync),
             ("GET", "/blocked", ApiQueries.BlockedAsync),
+            ("GET", "/reports", ApiReports.QueueAsync),
+            ("POST", "/reports/{report}/decision", commands.HandlerFor(CommandNames.Decide, ApiReports.WithReport)),
+            ("GET", "/decisions", ApiReports.DecisionsAsync),
             ("GET", "/users", ApiQueries.UsersAsync),
             ("GET", "/presence", ApiQueries.PresenceAsync),
             ("PUT", "/presence", commands.HandlerFor(CommandNames.Status)),
@@ -84,7 +93,7 @@ public static class ClusterApiEndpoint
                 )
             ),
             ("PUT", $"{Room}/start", commands.HandlerFor(CommandNames.Reschedule)),
-            ("POST", $"{Room}/guest-links", ApiCommands.GuestLinkAsync),
+            ("POST", $"{Room}/guest-links", commands.HandlerFor(CommandNames.GuestLink)),
             ("PUT", $"{Room}/members/me", commands.HandlerFor(CommandNames.Join)),
             ("DELETE", $"{Room}/members/me", commands.HandlerFor(CommandNames.Leave)),
             ("GET", $"{Room}/messages", ApiQueries.HistoryAsync),
@@ -103,6 +112,9 @@ public static class ClusterApiEndpoint
                 $"{Room}/messages/{{seq}}/reactions/{{emoji}}",
                 commands.HandlerFor(CommandNames.React, (input, command) => WithEmoji(input, command, isOff: true))
             ),
+            ("POST", $"{Room}/messages/{{seq}}/reports", commands.HandlerFor(CommandNames.Report, WithSeq)),
+            ("POST", $"{Room}/reports", commands.HandlerFor(CommandNames.Report)),
+            ("GET", $"{Room}/reports", ApiReports.QueueAsync),
             ("POST", $"{Room}/files", ApiFiles.UploadAsync),
             ("GET", $"{Room}/files/{{file}}", ApiFiles.DownloadAsync),
             ("GET", $"{Room}/pins", ApiQueries.PinsAsync),

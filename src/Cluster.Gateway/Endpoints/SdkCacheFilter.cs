@@ -11,7 +11,7 @@ namespace ActorCluster.Gateway;
 internal sealed class SdkCacheFilter : IStartupFilter
 {
     /// <summary>It may follow a path base, which the application's pipeline has not removed yet.</summary>
-    private const string Folder = "/_content/ActorCluster.Gateway/";
+    private const string Folder = "/_content/ActorCluster.";
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
         app =>

@@ -61,6 +61,9 @@ internal abstract record ClientFrame
         /// <summary>The fields of a command for one of the application's entities; null for other commands.</summary>
         public EntityFields? Entity { get; init; }
 
+        /// <summary>The fields of <c>report</c> and <c>decide</c>; null for other commands.</summary>
+        public ReportFields? Report { get; init; }
+
         /// <summary>The names in the <c>users</c> field that did not resolve to a user.</summary>
         public ImmutableArray<string> UnknownUsers { get; init; } = [];
     }
@@ -288,6 +291,7 @@ internal abstract record ClientFrame
         {
             Fields = fields,
             Conference = conference,
+            Report = name is CommandNames.Report or CommandNames.Decide ? ReportFields.Parse(root) : null,
             Media = media,
         };
     }

@@ -4,6 +4,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Presence;
+using ActorCluster.Reports;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Users;
@@ -107,6 +108,36 @@ internal static class CommandBindings
             InboxFrames.BindNotify,
             describeMissing: InboxFrames.RequireChoice
         ),
+        [CommandNames.Report] = new UnorderedBinding<long>(
+            AddressRequirement.ChatRoom,
+            ReportFrames.BindReport,
+            (json, id, _) => json.WriteNumber("report", id)
+        ),
+        [CommandNames.Reports] = new UnorderedBinding<QueuePage>(
+            AddressRequirement.OptionalRoom,
+            (room, frame) => new QueueRequest(room, frame.Fields.Before, frame.Limit),
+            (json, page, _) =>
+            {
+                if (ReportFrames.WriteQueue(json, page) is > 0 and var before)
+                    json.WriteNumber("before", before);
+            }
+        )
+        {
+            HasLargeReply = true,
+        },
+        [CommandNames.Decide] = new UnorderedBinding<Nothing>(
+            AddressRequirement.None,
+            ReportFrames.BindDecide,
+            describeMissing: frame => frame.Report!.Report > 0 ? null : "report, a report's id"
+        ),
+        [CommandNames.Decisions] = new UnorderedBinding<IReadOnlyList<Report>>(
+            AddressRequirement.None,
+            (_, _) => new DecisionsRequest(),
+            (json, decided, context) => ReportFrames.WriteDecisions(json, decided, context.Caller.User)
+        )
+        {
+            HasLargeReply = true,
+        },
         [CommandNames.Typing] = new(AddressRequirement.ChatRoom),
         [CommandNames.Unsubscribe] = new(AddressRequirement.ChatRoom),
         [CommandNames.Focus] = new(AddressRequirement.OptionalRoom),

@@ -270,6 +270,39 @@ internal static class CommandNames
     public const string Notify = "notify";
 
     /// <summary>
+    /// Unordered. Reports a message or another member to the moderators. A repeat returns the open report.
+    /// </summary>
+    /// <value>
+    /// A chat room, either <c>seq</c> or <c>whom</c> (a user's id), and <c>reason</c> (1 to 1,000 characters).
+    /// </value>
+    /// <returns><c>report</c>, its id.</returns>
+    public const string Report = "report";
+
+    /// <summary>Query: the open reports that the user may decide, the newest first.</summary>
+    /// <value><c>limit</c> (1 to 100). Optional: a chat room, and <c>before</c>.</value>
+    /// <returns>
+    /// <c>open</c> (their number), <c>admin</c>, <c>before</c> for the next page, and <c>reports</c>. Each has
+    /// <c>report</c>, <c>at</c>, its room (<c>users</c> for a conversation), <c>title</c>, <c>user</c>,
+    /// <c>reporter</c>, <c>reason</c>, the copy of a message as <c>item</c>, and <c>gone</c> if that was deleted.
+    /// </returns>
+    public const string Reports = "reports";
+
+    /// <summary>Unordered. Decides an open report, and dismisses it if no flag is set.</summary>
+    /// <value>
+    /// <c>report</c>. Optional: the flags <c>delete</c>, <c>ban</c> and <c>remove</c>, a removal's <c>since</c> and
+    /// <c>until</c> (Unix time in ms), and the <c>reason</c> that the reported user is told.
+    /// </value>
+    public const string Decide = "decide";
+
+    /// <summary>Query: the newest 50 decisions of the user's reports, and against the user.</summary>
+    /// <returns>
+    /// <c>decisions</c>, each with <c>at</c>, its room, <c>title</c> and <c>user</c>. That of an own report has
+    /// <c>report</c> and <c>upheld</c>. One against the user has the fields of <c>decide</c> except <c>report</c>, and
+    /// the beginning of a deleted message as <c>item</c>.
+    /// </returns>
+    public const string Decisions = "decisions";
+
+    /// <summary>
     /// Unordered. Sends <c>{"op":"typing","room":"raku","user":"ann"}</c> to the room's subscribers. Repeat it every 5
     /// s while the user types.
     /// </summary>

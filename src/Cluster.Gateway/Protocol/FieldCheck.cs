@@ -33,6 +33,9 @@ internal sealed class FieldCheck
         [CommandNames.DeleteRoom] = [],
         [CommandNames.Receipts] = [],
         [CommandNames.Notify] = ["level", "until"],
+        [CommandNames.Report] = ["seq", "whom", "reason"],
+        [CommandNames.Reports] = ["before", "limit"],
+        [CommandNames.Decide] = ["report", "delete", "ban", "remove", "since", "until", "reason"],
         [CommandNames.Join] = ["newest", "ifMember"],
         [CommandNames.Leave] = ["upTo"],
         [CommandNames.Say] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
@@ -159,7 +162,7 @@ internal sealed class FieldCheck
     private string? CheckValue(string name) =>
         (name, _sentFields[name].ValueKind) switch
         {
-            ("text", not (JsonValueKind.String or JsonValueKind.Null)) => "text must be a string.",
+            ("text" or "reason", not (JsonValueKind.String or JsonValueKind.Null)) => $"{name} must be a string.",
             (
                 "off"
                     or "invited"
@@ -170,6 +173,9 @@ internal sealed class FieldCheck
                     or "sharedHistory"
                     or "withLast"
                     or "withReceipts"
+                    or "delete"
+                    or "ban"
+                    or "remove"
                     or "keepShow",
                 not JsonValueKind.True
             ) when IsSet(name) => $"{name} must be true or false.",
@@ -204,6 +210,9 @@ internal sealed class FieldCheck
                 $"{name} would be ignored; only search takes it.",
             (CommandNames.DeleteRoom, "seq") =>
                 "seq would be ignored, and the whole room deleted; use delete for a message.",
+            // Otherwise a mistaken field would turn a ban into a dismissal, which cannot be undone.
+            (CommandNames.Decide, _) =>
+                $"there is no field {InputMistakes.Quoted(name)}; there are {string.Join(", ", _commandFields)}.",
             (CommandNames.PinMessage, "off") => "off would be ignored; use unpinMessage.",
 
             // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to

@@ -15,6 +15,23 @@ internal static class RoomFrames
     public static string AddressFor(string user, string room) =>
         RoomKey.KindOf(room) == RoomKind.Direct ? RoomKey.DirectOf(RoomKey.OtherOf(room, user)) : room;
 
+    /// <summary>
+    /// Writes a room's address. For a direct conversation it lists both users, because the caller may be a room admin
+    /// who is not one of those users.
+    /// </summary>
+    public static void WriteAddressForAdmin(Utf8JsonWriter json, string room)
+    {
+        if (RoomKey.KindOf(room) != RoomKind.Direct)
+        {
+            ServerFrames.WriteAddress(json, room);
+            return;
+        }
+        json.WriteStartArray("users");
+        foreach (var user in RoomKey.UsersOf(room))
+            json.WriteStringValue(user);
+        json.WriteEndArray();
+    }
+
     /// <summary>Writes a page of messages and, if there are more, the position of the next page.</summary>
     public static void WritePage(Utf8JsonWriter json, MessagePage page, QueryContext context)
     {

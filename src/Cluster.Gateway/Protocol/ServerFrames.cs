@@ -81,6 +81,10 @@ internal static class ServerFrames
                 json.WriteBoolean("replyNotices", true);
             if (inbox is { ClientsDeleteRooms: true })
                 json.WriteBoolean("deletesRooms", true);
+            if (inbox is { Reports: true })
+                json.WriteBoolean("takesReports", true);
+            if (inbox is { BlocksHide: true })
+                json.WriteBoolean("blocksHide", true);
             json.WriteStartObject("limits");
             json.WriteNumber("textChars", ChatRoom.TextCharactersMax);
             json.WriteNumber("unanswered", GatewayLimits.PendingCommands);

@@ -144,6 +144,48 @@ export interface Message extends Item {
   files: RoomFile[];
 }
 
+export interface OpenReport {
+  report: number;
+  at: number;
+  /** Empty for a conversation, whose `users` are given instead. */
+  room: Room;
+  users?: string[];
+  title?: string;
+  /** The reported user. */
+  user: string;
+  /** Empty once they are erased. */
+  reporter: string;
+  reason: string;
+  /** The message as it was when it was reported; absent for a report of a user. */
+  item?: Message;
+  /** The message has been deleted since, or has expired. */
+  gone?: true;
+}
+
+export interface ReportDecision {
+  /** Deletes the reported message. */
+  delete?: boolean;
+  /** Bans the user from the report's room, and from each room that the removal covers. */
+  ban?: boolean;
+  /** Deletes all of the user's messages from `since` to `until` (Unix time in ms), in each room that the moderator moderates. */
+  remove?: boolean;
+  since?: number;
+  until?: number;
+  /** What the reported user is told. */
+  reason?: string;
+}
+
+/** The decision of an own report has `report` and `upheld`. One against the user has the decision's fields, and a deleted message. */
+export interface ReportOutcome extends ReportDecision {
+  at: number;
+  room: Room;
+  title?: string;
+  user: string;
+  report?: number;
+  upheld?: boolean;
+  item?: Message;
+}
+
 /** The sequence number of a command's effect; 0 if nothing changed. */
 export interface Sequenced { seq: number }
 /** `stored`: the room as lists and read positions name it, if it was joined by another spelling. */
@@ -314,9 +356,18 @@ export class ClusterClient {
   defer(action: () => void): void;
   /** Lists the public rooms, if the server allows that. The result's `behind` leads to the next page; it is empty on the last. */
   directory(text?: string, options?: { behind?: string; limit?: number }): Promise<{ rooms: ListedRoom[]; behind: string }>;
-  /** A blocked user can neither write to the current user directly nor invite them. */
+  /** Stops a user's direct messages, invitations, mentions and notices. With the server's `BlocksHide`, it also hides their messages. */
   block(user: string, options?: { off?: boolean }): Promise<Sequenced>;
   blocked(): Promise<{ users: string[] }>;
+  /** Reports a message, or a member by their id. The reason has 1 to 1,000 characters. A repeat returns the open report. */
+  report(room: Room, report: ({ seq: number } | { whom: string }) & { reason: string }): Promise<{ report: number }>;
+  /** The open reports that the user may decide, the newest first. `onRooms` tells a room's moderators of changes; an `admin` must ask. */
+  reports(options?: { room?: Room; before?: number; limit?: number }):
+    Promise<{ reports: OpenReport[]; open: number; before: number; admin: boolean }>;
+  /** Without a flag, it dismisses the report. */
+  decide(report: number, decision?: ReportDecision): Promise<unknown>;
+  /** The newest 50 decisions of the user's reports, and against the user. `onRooms` tells of a new one. */
+  decisions(): Promise<{ decisions: ReportOutcome[] }>;
 
   /** Resolves when the message is on stable storage. */
   say(

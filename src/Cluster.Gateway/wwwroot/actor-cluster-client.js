@@ -232,6 +232,17 @@ export class ClusterClient {
   /** {users} whom this user has blocked. */
   blocked() { return this.#run('blocked', ''); }
 
+  /** {report}: reports the message `seq`, or the member `whom`. */
+  report(room, { seq, whom, reason }) { return this.#run('report', room, given({ seq, whom, reason })); }
+
+  /** {reports, open, before, admin}: the open reports that the user may decide. */
+  reports({ room = '', before, limit = 50 } = {}) { return this.#run('reports', room, given({ before, limit })); }
+
+  decide(report, decision = {}) { return this.#run('decide', '', given({ ...decision, report })); }
+
+  /** {decisions} of the user's reports, and against the user. */
+  decisions() { return this.#run('decisions', ''); }
+
   /** {found: [{room, item}], before}: the pinned messages, the newest message first. */
   pinnedMessages(room, { before } = {}) { return this.#run('pinnedMessages', room, given({ before })); }
 

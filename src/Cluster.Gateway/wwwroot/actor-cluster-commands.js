@@ -10,13 +10,13 @@ const ORDERED = new Set([
   'stopMessage', 'deleteRoom',
 ]);
 const ROOMLESS = new Set([
-  'presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions',
+  'presence', 'rooms', 'status', 'watch', 'ping', 'users', 'renew', 'directory', 'blocked', 'mentions', 'decide', 'decisions',
   'entityCommand', 'entityState', 'follow', 'unfollow',
 ]);
 /** These end with their connection. */
 const TRANSIENT = new Set(['fill', 'renew', 'follow', 'unfollow']);
 const isOrdered = command => ORDERED.has(command.kind);
-const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (room === '' && ['search', 'focus'].includes(kind));
+const isRoomless = ({ kind, room }) => ROOMLESS.has(kind) || (room === '' && ['search', 'focus', 'reports'].includes(kind));
 const entityOf = ({ kind, fields }) =>
   (kind === 'entityCommand' || kind === 'entityState' ? `${String(fields.kind).toLowerCase()}/${fields.entity}` : null);
 export const opensRoom = command => command.kind === 'create' || command.kind === 'join';
@@ -269,6 +269,9 @@ export function answerOf({ kind, room }, frame) {
     };
     case 'directory': return { rooms: frame.listed ?? [], behind: frame.behind ?? '' };
     case 'receipts': return { receipts: frame.receipts ?? [] };
+    case 'report': return { report: frame.report };
+    case 'reports': return { reports: frame.reports.map(reportOf), open: frame.open, before: frame.before ?? 0, admin: frame.admin === true };
+    case 'decisions': return { decisions: frame.decisions.map(reportOf) };
     case 'inviter': return { inviter: frame.inviter ?? '' };
     case 'threads': return { threads: frame.threads };
     case 'answers': return { answers: frame.answers ?? [] };
@@ -294,6 +297,8 @@ export function answerOf({ kind, room }, frame) {
     default: return { seq };
   }
 }
+
+const reportOf = raw => ({ ...raw, room: roomOf(raw) ?? '', ...(raw.item && { item: itemOf(raw.item) }) });
 
 const ownRoomOf = raw => ({
   room: roomOf(raw), title: raw.title ?? '', role: raw.role ?? '', invited: raw.invited === true, type: raw.type ?? '',

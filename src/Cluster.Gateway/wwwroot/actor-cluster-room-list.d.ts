@@ -16,6 +16,8 @@ export interface ActorClusterRoomListAttributes extends Omit<ActorClusterRoomAtt
    * asks before it accepts an invitation. New private rooms share their history with later members.
    */
   toolbar?: boolean | '';
+  /** Begins the name of each room that the toolbar creates, such as a tenant's `acme.`. At most 41 characters. */
+  'room-prefix'?: string;
   /** Keeps the selected room in the fragment of the page's URL, and follows links to rooms and messages. */
   links?: boolean | '';
   /** Offers desktop notifications, by the user's choice for each room. They need an open page. */

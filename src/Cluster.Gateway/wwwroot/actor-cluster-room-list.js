@@ -17,7 +17,7 @@ import { wordsFor } from './text/words.js';
 const FLAGS = ['toolbar', 'links', 'notifications'];
 
 export class ActorClusterRoomList extends ClientElement {
-  static observedAttributes = [...COMMON_ATTRIBUTES, 'for', ...FLAGS];
+  static observedAttributes = [...COMMON_ATTRIBUTES, 'for', 'room-prefix', ...FLAGS];
 
   #root = this.attachShadow({ mode: 'open' });
   /** @type {InboxPanel | null} */
@@ -99,7 +99,7 @@ export class ActorClusterRoomList extends ClientElement {
       const store = link.open({ onListFailed: failure => link.dispatch('error', failure) });
       store.showList(true);
       this.#navigation = new Navigation(store, panel, {
-        words, hasMarkdown, hasToolbar, hasLinks, hasNotifications,
+        words, hasMarkdown, hasToolbar, hasLinks, hasNotifications, prefix: this.getAttribute('room-prefix') ?? '',
         selected: () => this.selected, select: (room, seq) => this.#choose(room, seq),
       });
       this.#stopListening = listenTo([store.signal, store.listSignal, store.presenceSignal, emojiSignal], this.#update);

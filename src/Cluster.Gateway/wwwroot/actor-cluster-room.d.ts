@@ -32,6 +32,8 @@ export interface ActorClusterRoomAttributes {
   path?: string;
   /** After a failing status other than 401 and 403, the element shows that status and keeps trying. */
   'token-url'?: string;
+  /** The store's option `storageScope`. */
+  'storage-scope'?: string;
   user?: string;
   /** Unless it is absent or `false`, messages are shown with their Markdown. Otherwise only URLs and mentions are highlighted. */
   markdown?: boolean | '';

@@ -222,7 +222,8 @@ export class ClientSession {
     this.token = frame.token ?? this.token;
     this.expiresInMs = expiryOf(frame);
     this.takesOutboxKeys = frame.outboxKeys === true;
-    this.limits = { ...frame.limits, replyNotices: frame.replyNotices === true, deletesRooms: frame.deletesRooms === true };
+    const { replyNotices, deletesRooms, takesReports, blocksHide } = frame;
+    this.limits = { ...frame.limits, replyNotices, deletesRooms, takesReports, blocksHide };
     this.takeSpread(frame.spreadMs);
     this.takeHosts(frame);
     effects.push({ tell: { state: 'connected', node: this.node, resumed: Boolean(frame.resumed) } });

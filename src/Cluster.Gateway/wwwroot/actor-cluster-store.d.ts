@@ -19,6 +19,8 @@ export interface StoreOptions {
   user?: string | null;
   /** Keeps drafts and the queue. `localStorage` by default; null for none. */
   storage?: TextStorage | null;
+  /** Names the server in the storage. By default `server` and `path` do, so a change of those leaves drafts and the queue behind. */
+  storageScope?: string | null;
   /** The language of labels and reasons. The browser's by default. It also changes that of a store that is open. */
   language?: string;
   /** The WebSocket class, where there is no global one. */
@@ -317,8 +319,11 @@ export interface ChatStore {
   readonly profile: (user: string) => Source<Profile>;
   /** Null until the server has said. */
   readonly presence: (user: string) => Source<Readonly<PersonStatus> | null>;
-  /** Returns the `id` of a new private room, which can be used at once. While one with this title waits, it returns that one. */
-  readonly createRoom: (options: { title: string; topic?: string; sharedHistory?: boolean }) => Room;
+  /**
+   * Returns the `id` of a new private room, which can be used at once. While one with this title waits, it returns that one.
+   * Its name is the `prefix`, such as a tenant's `acme.` of at most 41 characters, and random ones.
+   */
+  readonly createRoom: (options: { title: string; topic?: string; sharedHistory?: boolean; prefix?: string }) => Room;
   readonly setStatus: (show: Availability, text?: string) => Outcome;
   /** Removes an act from the queue. If the server may have it already, a message is deleted, and another act takes effect. */
   readonly cancel: (id: string) => void;

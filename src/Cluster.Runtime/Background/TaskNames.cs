@@ -62,6 +62,18 @@ internal static class TaskNames
     /// <value>One node</value>
     public const string AccountEvents = "account-events";
 
+    /// <summary>Carries out moderators' removals and interrupted decisions, and deletes expired reports.</summary>
+    /// <value>One node</value>
+    public const string Reports = "reports";
+
+    /// <summary>With Web Push: sends the waiting pushes.</summary>
+    /// <value>One node</value>
+    public const string Push = "push";
+
+    /// <summary>With Web Push: forgets the devices whose sign-in has expired, once an hour.</summary>
+    /// <value>One node</value>
+    public const string PushDevices = "push-devices";
+
     /// <summary>Fires the timers of one kind of entity.</summary>
     /// <value>One node</value>
     public const string TimersPrefix = "timers-";

@@ -30,8 +30,7 @@ internal static class ControllerRule
         // lost. So it takes the row again, without waiting for its turn.
         if (rowNamesSelf && !observed.MayBeStale)
             return ControllerStep.Take;
-        var isThisNodesTurn = RankOf(observed) is { } rank && observed.FreeFor >= rank * times.SuccessionDelay;
-        return isThisNodesTurn ? ControllerStep.Take : ControllerStep.Wait;
+        return observed.FreeFor >= TurnOf(observed, times) ? ControllerStep.Take : ControllerStep.Wait;
     }
 
     /// <summary>Whether the row proves that no node can still be running the controller.</summary>
@@ -129,18 +128,23 @@ internal static class ControllerRule
     }
 
     /// <summary>
-    /// Returns how many hosts may try before this node; null if it may not run the controller. The target of a move
-    /// request comes first, whatever the order of succession.
+    /// Returns how long this node leaves a free row to others; null if it may not run the controller. The target of a
+    /// move request comes first, whatever the order of succession.
     /// </summary>
-    private static int? RankOf(ControllerObservation observed)
+    private static TimeSpan? TurnOf(ControllerObservation observed, ControllerTimes times)
     {
         var order = observed
             .Succession.Where(host =>
                 !observed.WaitsForItsNode || host.Name == observed.Row.Node || host.Name == observed.Row.RequestedNode
             )
             .OrderByDescending(host => host.Name == observed.Row.RequestedNode)
-            .Select(host => host.IncarnationId)
             .ToList();
-        return order.IndexOf(observed.Self) is >= 0 and var rank ? rank : null;
+        return order.FindIndex(host => host.IncarnationId == observed.Self) switch
+        {
+            < 0 => null,
+            > 0 and var rank when order[0].Name == observed.Row.RequestedNode => times.RequestedHeadStart
+                + ((rank - 1) * times.SuccessionDelay),
+            var rank => rank * times.SuccessionDelay,
+        };
     }
 }

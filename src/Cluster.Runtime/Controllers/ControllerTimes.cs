@@ -57,6 +57,12 @@ internal sealed record ControllerTimes
     /// </summary>
     public TimeSpan SuccessionDelay { get; init; } = TimeSpan.FromSeconds(0.5);
 
+    /// <summary>
+    /// The head start of the host that a move was requested to. It is long enough for a busy node, because a switch
+    /// fails if another host takes the row.
+    /// </summary>
+    public TimeSpan RequestedHeadStart { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>A warning is logged when a row has been free for this time and no member may take it.</summary>
     public TimeSpan NoHostWarningAfter { get; init; } = TimeSpan.FromSeconds(10);
 

@@ -19,6 +19,7 @@ internal static class PackageVersions
         "ActorCluster.Gateway",
         "ActorCluster.Files.S3",
         "ActorCluster.AI",
+        "ActorCluster.WebPush",
         "ActorCluster.Testing",
     ];
 

@@ -28,6 +28,7 @@ internal sealed class Link(Connection connection, Address local, Address remote)
     private readonly Channel<ByteString> _unsent = Channel.CreateUnbounded<ByteString>(new() { SingleReader = true });
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _unsentBytes;
+    private bool _wasWritten;
     private long _lastReceivedAt = Environment.TickCount64;
 
     /// <summary>
@@ -45,8 +46,11 @@ internal sealed class Link(Connection connection, Address local, Address remote)
 
     public override bool Write(ByteString payload)
     {
+        // Akka.Remote repeats a refused handshake until its timeout, and meanwhile ignores that the link has closed. So
+        // a closed link accepts that frame too.
+        var isHandshake = !Interlocked.Exchange(ref _wasWritten, true);
         if (Volatile.Read(ref _unsentBytes) >= UnsentBytesMax || !_unsent.Writer.TryWrite(payload))
-            return false;
+            return isHandshake;
         Interlocked.Add(ref _unsentBytes, payload.Length);
         return true;
     }

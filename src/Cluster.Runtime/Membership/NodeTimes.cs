@@ -55,6 +55,12 @@ internal sealed record NodeTimes
     public TimeSpan DiagnosticsInterval { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
+    /// A region that has had no coordinator for this time is reported. It does not follow a shorter
+    /// <see cref="DiagnosticsInterval"/>, because a coordinator takes seconds to start on a busy machine.
+    /// </summary>
+    public TimeSpan NoCoordinatorAfter { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>
     /// How often a node checks its file stores, and checks again the files that it has found missing.
     /// </summary>
     public TimeSpan FileStoreInterval { get; init; } = TimeSpan.FromSeconds(30);

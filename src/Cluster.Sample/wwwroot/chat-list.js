@@ -7,6 +7,7 @@ import { ListView } from './room/inbox/list-view.js';
 import { Toolbar } from './room/inbox/toolbar.js';
 import { addressOfPage } from './shell/header.js';
 import { words } from './shell/names.js';
+import { offersOf } from './store/client-keys.js';
 
 /**
  * @param {import('./store/store.js').Store} store
@@ -20,5 +21,10 @@ export function createList(store, listener) {
   });
   const toolbar = new Toolbar(store, words, list, listener);
   root.append(element('div', { part: 'frame', class: 'frame' }, toolbar.node, list.node));
+  const addReports = async () => {
+    const { addReportsBar } = await import('./room/reports/bar.js');
+    addReportsBar(list.node, store, words, listener.open);
+  };
+  if (offersOf(store.connection.client).takesReports) attempt(addReports);
   return { list, finder: toolbar.finder };
 }

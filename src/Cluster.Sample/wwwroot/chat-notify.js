@@ -2,6 +2,7 @@
 
 import { t } from './language.js';
 import { $ } from './page.js';
+import { enablePush } from './push.js';
 import { Notifications, permission } from './room/inbox/notifications.js';
 import { conferenceOf, isHandled } from './rooms/news.js';
 import { byId } from './shell/controls.js';
@@ -18,6 +19,11 @@ export function offerNotifications(store, open) {
   const draw = () => buttons.forEach(button => { button.hidden = permission() !== 'default'; });
   for (const button of buttons) button.addEventListener('click', () => Notification.requestPermission().then(draw));
   draw();
+  // With ?user=, several users share a browser, and none of them ever signs out.
+  if (!new URLSearchParams(location.search).has('user')) {
+    enablePush({ api: 'api/chat', icon: 'icon.png', markdown: true })
+      .catch(error => console.warn('Only an open page will notify you.', error));
+  }
   return new Notifications(store, {
     words, hasMarkdown: true, open, isUndisturbed,
     describe: (message, others) =>

@@ -10,6 +10,7 @@ import { OwnStatus } from './chat-self.js';
 import { storageSettings } from './chat-writer.js';
 import { explain, t } from './language.js';
 import { $, apart, attempt, connect, notice, sure } from './page.js';
+import { showUnread } from './push.js';
 import { fragmentOf, placeOf, showAddress } from './room/address.js';
 import { partnersIn } from './room/inbox/entries.js';
 import { paced } from './room/paced.js';
@@ -152,6 +153,7 @@ function draw() {
   notifications.update(entries);
   ringing.update(entries);
   const unread = attentionIn(entries);
+  showUnread(entries, unread);
   document.title = `${unread > 0 ? `(${unread}) ` : ''}${current ? `${current.label} – ` : ''}ActorCluster`;
   if (current && !current.entry.isListed) {
     reportEnd(current);

@@ -1,6 +1,7 @@
 // The sign-in page. The server decides who may do what, and where to go on; this page asks it and shows its words.
 
 import { confirmSignOut, forgetDrafts } from './chat-writer.js';
+import { disablePush } from './push.js';
 import { explain, t } from './language.js';
 import { showNavigation } from './shell/header.js';
 import { ask as askServer } from './shell/server.js';
@@ -50,6 +51,7 @@ $('sign-out').addEventListener('click', async () => {
   const { user } = $('user').dataset;
   if (!await confirmSignOut(user)) return;
   forgetDrafts(user);
+  await disablePush();
   if (await ask('sign-out', {})) location.reload();
 });
 

@@ -32,6 +32,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         ("erasure", "ac_erased"),
         ("user-index", "ac_user_span_state"),
         ("imports", "ac_import"),
+        ("reports", "ac_decision"),
         ("file-cleanup", "ac_file_part"),
         ("file-stores", "ac_file_marker"),
         ("file-census", "ac_file_object"),
@@ -167,6 +168,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
             Settings = (_, options) =>
             {
                 options.Node.Clock = clock;
+                options.Inbox.Reports = true;
                 options.Files = new()
                 {
                     Store = "folder",

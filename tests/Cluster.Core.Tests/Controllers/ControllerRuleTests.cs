@@ -23,8 +23,10 @@ public sealed class ControllerRuleTests
     [InlineData("carl", "nobody", 0.5, "Wait")]
     [InlineData("carl", "nobody", 1, "Take")]
     [InlineData("carl", "nobody>carl", 0, "Take")]
-    [InlineData("ann", "nobody>carl", 0.4, "Wait")]
-    [InlineData("ann", "nobody>carl", 0.5, "Take")] // Nothing waits for ever for whom somebody wanted.
+    [InlineData("ann", "nobody>carl", 4.9, "Wait")] // He may only be busy.
+    [InlineData("ann", "nobody>carl", 5, "Take")] // Nothing waits for ever for whom somebody wanted.
+    [InlineData("bob", "nobody>carl", 5, "Wait")]
+    [InlineData("bob", "nobody>carl", 5.5, "Take")]
     [InlineData("bob", "nobody>dora", 0.5, "Take")]
     [InlineData("ann", "bob", -1, "Wait")]
     [InlineData("ann", "bob", 0, "Take")] // He cannot run it any more.

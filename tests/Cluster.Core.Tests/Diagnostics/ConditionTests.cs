@@ -204,11 +204,16 @@ public sealed class ConditionTests(ITestOutputHelper output) : IDisposable
 
         Task UntilToldAsync(string state) =>
             TestCluster.UntilAsync(
-                $"all are {state}",
-                () => Told(state),
-                told =>
-                    told.SequenceEqual(codes)
-                    && codes.All(code => Mailed(state == "open" ? $"Warning {code}: " : $"Closed {code}, ") > 0)
+                $"each is posted once as {state}, and mailed",
+                () =>
+                    (
+                        from code in codes
+                        let posts = Told(state).Count(told => told == code)
+                        let mails = Mailed(state == "open" ? $"Warning {code}: " : $"Closed {code}, ")
+                        where posts != 1 || mails == 0
+                        select $"{code}: {posts} posts, {mails} mails"
+                    ).ToList(),
+                others => others.Count == 0
             );
 
         List<string> Told(string state) =>

@@ -16,7 +16,7 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     [Fact]
     public async Task A_region_without_coordinator_is_told_and_its_node_begins_anew()
     {
-        await using var net = Net();
+        await using var net = Net(noCoordinatorAfterSeconds: 6);
         var ann = (await net.StartInOrderAsync("ann"))[0];
         await net.JoinRoomsAsync(ann);
 
@@ -134,8 +134,16 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
             ready => ready is (false, var reason) && reason.StartsWith(why, StringComparison.Ordinal)
         );
 
-    private TestNet Net() =>
-        new(output) { Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.5) } };
+    private TestNet Net(int noCoordinatorAfterSeconds = 20) =>
+        new(output)
+        {
+            Times = times =>
+                times with
+                {
+                    DiagnosticsInterval = TimeSpan.FromSeconds(0.5),
+                    NoCoordinatorAfter = TimeSpan.FromSeconds(noCoordinatorAfterSeconds),
+                },
+        };
 
     private sealed class AllIn(string shard) : IMessageExtractor
     {

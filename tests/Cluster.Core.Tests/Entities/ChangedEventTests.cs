@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
@@ -112,7 +113,7 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     public void An_initializer_that_generated_code_skips_is_a_change(string stored, bool isChange)
     {
         var json = new EntityOptions().Json;
-        json.TypeInfoResolver = Generated.Default;
+        json.TypeInfoResolver = GeneratedAsBeforeNet11();
         var events = new JsonCodec<Counted>(EntityKind.Complete(json), "event");
 
         Assert.Equal(isChange, events.FindChange(new("event", System.Text.Encoding.UTF8.GetBytes(stored))) is not null);
@@ -122,11 +123,11 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     public void What_this_build_would_write_itself_is_no_change()
     {
         var json = new EntityOptions().Json;
-        json.TypeInfoResolver = Generated.Default;
+        json.TypeInfoResolver = GeneratedAsBeforeNet11();
         json.DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault;
         var events = new JsonCodec<Counted>(EntityKind.Complete(json), "event");
 
-        Assert.Null(events.FindChange(events.Write(new Counted(1) { Count = 0 }).Written));
+        Assert.Null(events.FindChange(events.Write(new Counted(1) { Count = 0, Fee = 0 }).Written));
     }
 
     [Fact]
@@ -319,11 +320,19 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
         public string Currency { get; init; } = "EUR";
     }
 
+    /// <summary>Older generators assign every init-only property, as the current one does with a required one.</summary>
+    private static IJsonTypeInfoResolver GeneratedAsBeforeNet11() =>
+        Generated.Default.WithAddedModifier(type =>
+        {
+            foreach (var property in type.Properties)
+                property.IsRequired = false;
+        });
+
     private sealed record Counted(int Amount)
     {
-        public int Count { get; init; } = 1;
+        public required int Count { get; init; } = 1;
 
-        public int Fee { get; init; }
+        public required int Fee { get; init; }
     }
 
     [JsonSerializable(typeof(Counted))]

@@ -116,6 +116,28 @@ public sealed class ArchiveTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_store_that_cannot_be_used_is_found_before_anything_is_imported()
+    {
+        _files.Write("in/a.txt", "a");
+        var archive = _files.Archive(
+            Room("first"),
+            Message(1, "ann", "a"),
+            Room("second"),
+            Message(1, "ann", "b", ""","files":[{"path":"a.txt"}]""")
+        );
+        string[] flags = ["--files", "Store=folder", "--files", $"Folder={_files.PathOf("in")}"];
+
+        var dry = await _files.TryImportAsync(archive, [.. flags, "--dry-run"]);
+        var real = await _files.TryImportAsync(archive, flags);
+
+        Assert.Equal((1, ExitCodes.Rejected), (dry.Code, real.Code));
+        Assert.All([dry.Said, real.Said], said =>
+            Assert.Contains("No node has reached it", said, StringComparison.Ordinal)
+        );
+        Assert.Empty(TextsOf(await _files.ExportAsync()));
+    }
+
+    [Fact]
     public async Task A_room_of_another_source_is_left_out_until_the_operator_has_decided()
     {
         await _files.ImportAsync(_files.Archive(Room("lobby"), Message(1, "ann", "ours")));
@@ -130,6 +152,20 @@ public sealed class ArchiveTests : IDisposable
         await _files.ImportAsync(other, "--append");
         await _files.ImportAsync(other, "--append");
         Assert.Equal(["ours", "theirs"], TextsOf(await _files.ExportAsync("--prefix", "lobby")));
+    }
+
+    [Fact]
+    public async Task A_user_who_gets_an_id_only_in_a_later_import_gets_their_conversations_and_the_report_says_so()
+    {
+        var archive = _files.Archive(
+            """{"kind":"room","direct":["ann","bob"],"source":"D1"}""",
+            Message(1, "bob", "a")
+        );
+        await _files.ImportAsync(archive, "--users", _files.Write("users.csv", "ann,a1"));
+
+        var report = await _files.ImportAsync(archive, "--users", _files.Write("users.csv", "ann,a1\nbob,b1"));
+
+        Assert.Equal((1, 1), ((int?)report["messages"], (int?)report["changed"]!["other-users"]));
     }
 
     [Fact]

@@ -29,6 +29,10 @@ public sealed class ConverterTests : IDisposable
     )]
     [InlineData(":+1::skin-tone-3: :tada: :party_blob: 10:30:00", "👍🏼 🎉 :party_blob: 10:30:00")]
     [InlineData("see ```*a* &lt; :tada:``` and `<@U1> *b*`", "see \n```\n*a* < :tada:\n```\n and `@Ann Lee *b*`")]
+    [InlineData(
+        "_*both*_ *Time*:1:00 *yes*:+1: <https://a.test/b | b>",
+        "**_both_** Time:1:00 **yes**👍 [b](https://a.test/b)"
+    )]
     [InlineData("&gt; quoted &amp;lt;\n• item", "> quoted &lt;\n- item")]
     public void Slack_s_markup_becomes_ours(string theirs, string ours) =>
         Assert.Equal(
@@ -144,6 +148,15 @@ public sealed class ConverterTests : IDisposable
     )]
     [InlineData("<a href='https://a.test/2'>b.pdf</a>", "b.pdf: https://a.test/2")]
     [InlineData("<a href='https://a.test/3?a=1&amp;b' title='T'>docs</a>", "[docs](https://a.test/3?a=1&b)")]
+    [InlineData(
+        "<emoji alt='🙂'></emoji> <img itemtype='http://schema.skype.com/Emoji' src='https://a.test/1' alt=\"👍\">",
+        "🙂 👍"
+    )]
+    [InlineData(
+        "<span itemtype='http://schema.skype.com/Mention'>Ann</span> <msft-mention id='8'>Bob</msft-mention>",
+        "@Ann @Bob"
+    )]
+    [InlineData("<pre><code>a <b>b</b></code></pre>", "```\na b\n```")]
     public void HTML_becomes_what_the_elements_show(string html, string ours) =>
         Assert.Equal(ours, HtmlText.ToMarkdown(html));
 
@@ -214,6 +227,73 @@ public sealed class ConverterTests : IDisposable
         var lines = await _files.ExportAsync();
         Assert.Equal(("U1", true), ($"{lines[1]["members"]![0]!["user"]}", (bool?)lines[1]["closed"]));
         Assert.Equal("builds", $"{lines[2]["name"]}");
+    }
+
+    [Fact]
+    public async Task A_topic_keeps_its_link_a_webhook_each_of_its_names_and_a_canvas_its_title()
+    {
+        _files.Write("slack/channels.json", """[{"name":"a","topic":{"value":"See <https://a.test/b|the rules>"}}]""");
+        string[] names = ["Jenkins", "Grafana", "Jenkins"];
+        var posts = names.Select(
+            (name, n) => $$"""{"ts":"{{Ts(n)}}","bot_id":"B7","username":"{{name}}","text":"a"}"""
+        );
+        _files.Write("slack/a/2020-01-01.json", $"[{string.Join(',', posts)}]");
+        _files.Write("slack/FC_F05_My_notes/2020-01-01.json", $"[{Slack(1, "U1", "comment")}]");
+
+        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        var lines = await _files.ExportAsync();
+        var nameOf = lines
+            .Where(line => line["name"] is not null)
+            .ToDictionary(line => $"{line["user"]}", line => $"{line["name"]}");
+        Assert.Equal(names, lines.Where(line => $"{line["text"]}" == "a").Select(line => nameOf[$"{line["user"]}"]));
+        Assert.Equal("See the rules: https://a.test/b", $"{lines.Single(line => line["room"] is not null)["topic"]}");
+        Assert.Equal("My_notes", $"{lines.Single(line => line["private"] is not null)["title"]}");
+    }
+
+    [Theory]
+    [InlineData("""[{\"name\":\"plan\",\"url\":\"https://a.test/1\"}]""", "see\n[plan](https://a.test/1)")]
+    [InlineData("not JSON", "see")]
+    public async Task Files_that_Azure_s_UI_library_has_shared_become_links(string shared, string text)
+    {
+        var message = Acs(1, 0, "text", "see");
+        _files.Write("acs/one/page.json", $$"""{{message[..^1]}},"metadata":{"fileSharingMetadata":"{{shared}}" } }""");
+
+        await _files.ImportAsync(_files.PathOf("acs"), "--format", "acs");
+
+        Assert.Equal([text], TextsOf(await _files.ExportAsync()));
+    }
+
+    [Fact]
+    public async Task An_application_s_preview_of_a_link_is_not_the_author_s_text()
+    {
+        WriteSlack("general", "\"U1\"");
+        const string Preview = ""","attachments":[{"is_app_unfurl":true,"text":"A whole file"}]""";
+        _files.Write("slack/general/2020-01-01.json", $"[{Slack(1, "U1", "see", Preview)}]");
+
+        var report = await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        Assert.Equal(["see"], TextsOf(await _files.ExportAsync()));
+        Assert.Equal(1, (int?)report["changed"]!["link-preview"]);
+    }
+
+    [Fact]
+    public async Task Responses_of_Azure_must_be_there_up_to_their_last_page()
+    {
+        Task<(int Code, string Said)> ImportAsync() => _files.TryImportAsync(_files.PathOf("acs"), "--format", "acs");
+        _files.Write("acs/one/other.json", """[{"ts":"1"}]""");
+        var foreign = await ImportAsync();
+        _files.Write(
+            "acs/one/page1.json",
+            $$"""{"value":[{{Acs(9, 0, "text", "a")}}],"nextLink":"https://a.test/2"}"""
+        );
+        _files.Write("acs/one/participants.json", """{"value":[{"communicationIdentifier":{"rawId":"ann"}}]}""");
+        var cut = await ImportAsync();
+        _files.Write("acs/one/page2.json", """{"value":[]}""");
+
+        Assert.Equal((64, 64, 0), (foreign.Code, cut.Code, (await ImportAsync()).Code));
+        Assert.Contains("no file has messages or participants", foreign.Said, StringComparison.Ordinal);
+        Assert.Matches("page1.json.*nextLink", cut.Said);
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.IO.Compression;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Feed;
@@ -8,6 +10,7 @@ using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
+using ActorCluster.UserData;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
@@ -136,6 +139,83 @@ public sealed class HistoryTests(ITestOutputHelper output)
         Assert.True((await node.Rooms.MessagesAsync("lobby"))[^1] is { Of: > 0, Reactions: [] });
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("ann,a1")]
+    [InlineData("ann,a1\nbob,again")]
+    public async Task A_later_import_does_not_bring_an_erased_user_back_under_another_id(string? later)
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        files.Store = $"sqlite:{net.Store}";
+        var archive = files.Archive(
+            """{"kind":"room","direct":["ann","bob"],"source":"D1"}""",
+            Message(1, "bob", "secret")
+        );
+        string[] first = ["--users", files.Write("first.csv", "ann,a1\nbob,b1")];
+        await files.ImportAsync(archive, first);
+        await node.Get<IUserData>().EraseAsync("b1");
+        string[] flags = later is null ? [] : ["--users", files.Write("later.csv", later)];
+
+        var dry = await files.TryImportAsync(archive, [.. flags, "--dry-run"]);
+        var real = await files.TryImportAsync(archive, flags);
+        await files.ImportAsync(archive, first);
+
+        Assert.Equal((1, 64), (dry.Code, real.Code));
+        Assert.All([dry.Said, real.Said], said => Assert.Contains("bob,b1", said, StringComparison.Ordinal));
+        Assert.DoesNotContain("secret", TextsOf(await files.ExportAsync()));
+    }
+
+    [Fact]
+    public async Task A_user_s_export_has_each_imported_reaction_once()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        files.Store = $"sqlite:{net.Store}";
+        await files.ImportAsync(
+            files.Archive(Room("lobby"), Message(1, "ann", "a", ""","reactions":{"👍":["ann","bob"]}"""))
+        );
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var seq = (await node.Rooms.MessagesAsync("lobby")).Single().Seq;
+        await node.Rooms.ReactAsync("lobby", "bob", seq, "🎉");
+
+        var reactions = (await ExportOfAsync(node, "bob")).Where(entry => $"{entry!["kind"]}" == "reacted");
+
+        Assert.Equal([$"🎉 {seq}", $"👍 {seq}"], reactions.Select(entry => $"{entry!["text"]} {entry["of"]}"));
+    }
+
+    [Fact]
+    public async Task A_user_of_a_long_history_is_exported_and_erased_whole()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        files.Store = $"sqlite:{net.Store}";
+        const int Span = UserSpans.Size;
+        int[] bobs = [1, (2 * Span) + 100, (3 * Span) + 500];
+        var messages = Enumerable
+            .Range(1, bobs[^1])
+            .Select(id => bobs.Contains(id) ? Message(id, "bob", $"secret {id}") : Message(id, "ann", "a"));
+        await files.ImportAsync(files.Archive([Room("lobby"), .. messages]));
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var spans = new UserSpans(node.Node.Store, new(node.Node.Store));
+        await TestCluster.UntilAsync(
+            "the second span is skipped",
+            () => spans.RangesOfAsync("bob"),
+            ranges => ranges is [_, { After: 2 * Span }, ..]
+        );
+
+        var exported = await ExportOfAsync(node, "bob");
+        var erasure = await node.Get<IUserData>().EraseAsync("bob");
+
+        Assert.Equal(
+            bobs.Select(id => $"secret {id}"),
+            exported.Select(entry => (string?)entry!["text"]).OfType<string>()
+        );
+        Assert.Equal((true, bobs.Length), (erasure.IsDone, erasure.Messages));
+        Assert.DoesNotContain(TextsOf(await files.ExportAsync()), text => text.StartsWith('s'));
+    }
+
     [Fact]
     public async Task The_tool_applies_the_retention_of_the_nodes_and_waits_for_older_ones()
     {
@@ -155,11 +235,18 @@ public sealed class HistoryTests(ITestOutputHelper output)
 
         using var store = new TestStore(node.Node.Store);
         store.Execute($"UPDATE ac_life SET roles = replace(roles, '{HistoryFeature.Capability}', 'other')");
-        Assert.Contains(
-            "Node one runs an older release",
-            (await files.TryImportAsync(archive)).Said,
-            StringComparison.Ordinal
-        );
+        foreach (
+            var flags in (string[][])
+                [
+                    [],
+                    ["--dry-run"],
+                ]
+        )
+            Assert.Contains(
+                "Node one runs an older release",
+                (await files.TryImportAsync(archive, flags)).Said,
+                StringComparison.Ordinal
+            );
     }
 
     private async Task CopyAsync(bool onPostgres)
@@ -214,6 +301,14 @@ public sealed class HistoryTests(ITestOutputHelper output)
                 Assert.Equal(await rooms.RoomsOfAsync(user), await copy.Rooms.RoomsOfAsync(user));
             return report;
         }
+    }
+
+    internal static async Task<JsonArray> ExportOfAsync(TestNode node, string user)
+    {
+        using var file = new MemoryStream();
+        await node.Get<IUserData>().ExportAsync(user, file);
+        using var zip = new ZipArchive(file);
+        return JsonNode.Parse(zip.Entries.Single(entry => entry.Name == "messages.json").Open())!.AsArray();
     }
 
     private static List<string> ContentsOf(string folder) =>

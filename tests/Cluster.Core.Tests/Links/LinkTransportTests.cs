@@ -68,6 +68,18 @@ public sealed class LinkTransportTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_link_that_closes_before_its_handshake_accepts_that_frame_alone()
+    {
+        var (ann, bob) = (Start(), Start());
+        var link = (Link)await ann.Transport.Associate(bob.Address).WaitAsync(Patience);
+
+        link.HangUp();
+
+        Assert.True(link.Write(ByteString.CopyFromUtf8("handshake")));
+        Assert.False(link.Write(ByteString.CopyFromUtf8("message")));
+    }
+
+    [Fact]
     public async Task What_is_watched_is_not_forgotten_while_one_member_cannot_dial_another()
     {
         var (ann, bob) = (Start(), Start());

@@ -51,6 +51,43 @@ public sealed class RoomActorTests : TestKit
         Assert.Equal([RoomRefusal.WrongPiece, RoomRefusal.None, RoomRefusal.WrongPiece, RoomRefusal.None], replies);
     }
 
+    [Theory]
+    [InlineData("rejected pin")]
+    [InlineData("rejected message")]
+    [InlineData("join of a member")]
+    [InlineData("removal of no reaction")]
+    public async Task A_late_copy_of_a_call_without_an_effect_has_none_either(string call)
+    {
+        (RoomCommand Before, RoomCommand First, RoomCommand Then) steps = call switch
+        {
+            "rejected pin" => (Manage(RoomAct.Close), new PinCommand("ann", 3), Manage(RoomAct.Open)),
+            "rejected message" => (Manage(RoomAct.Close), new SayCommand("bob", "late"), Manage(RoomAct.Open)),
+            "join of a member" => (Manage(RoomAct.Open), new JoinCommand("bob"), new LeaveCommand("bob")),
+            _ => (Manage(RoomAct.Open), React(isOff: true), React(isOff: false)),
+        };
+        var room = Start();
+        await AskAsync(room, 1, new JoinCommand("ann"));
+        await AskAsync(room, 2, new JoinCommand("bob"));
+        await AskAsync(room, 3, new SayCommand("ann", "hi"));
+        await AskAsync(room, 4, steps.Before);
+        var first = new RoomCall("raku", ++_number, steps.First, new(new ClientId(8), 1), IRoomHost.Unordered);
+        room.Tell(first, TestActor);
+        var reply = (await AnswersAsync(1))[0].Reply!;
+        var head = (await AskAsync(room, 5, steps.Then)).Reply!.Seq;
+
+        room.Tell(first, TestActor);
+
+        Assert.Equal(reply.Refusal, (await AnswersAsync(1))[0].Reply!.Refusal);
+        Assert.Equal(head, (await QuestionAsync(room, "ann")).Head);
+
+        // The application's own retry with the same key is a new call.
+        room.Tell(first with { Number = ++_number }, TestActor);
+        Assert.Equal(head + 1, (await AnswersAsync(1))[0].Reply!.Seq);
+
+        static ManageCommand Manage(RoomAct act) => new("ann", act);
+        static ReactCommand React(bool isOff) => new("bob", 3, "👍", isOff);
+    }
+
     [Fact]
     public void A_snapshot_keeps_the_earliest_time_of_a_room_whose_nodes_have_different_clocks()
     {

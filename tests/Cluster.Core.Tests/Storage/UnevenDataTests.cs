@@ -11,8 +11,8 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Storage;
 
 /// <summary>
-/// Counts the pages that queries touch in a database with one very large room and one user in very many rooms, and again
-/// on ten times that data. The test's output has the counts.
+/// Counts the pages that queries touch in a database with one very large room and one user in very many rooms, and
+/// again on ten times that data. The test's output has the counts.
 /// </summary>
 public sealed class UnevenDataTests(ITestOutputHelper output)
 {
@@ -57,6 +57,18 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("WithLastMessagesAsync", async (s, _) =>
             await Count(s.WithLastMessagesAsync((await s.RoomsOfAsync("user1", new()))!))
         ),
+        new("WithVisibleLastAsync", async (s, j) =>
+            await Count(
+                s.WithVisibleLastAsync(
+                    "user4",
+                    (await j.Lists.ListAsync("user4", withLast: true)).ConvertAll(room => room.Entry)
+                )
+            )
+        ),
+        new("RoomsOfAsync: many unread messages of a blocked user", (s, _) => Count(s.RoomsOfAsync("user4", new())))
+        {
+            Grows = "Each unread message is examined, up to a limit.",
+        },
         new("ThreadsAsync", (s, _) => Count(s.ThreadsAsync(Hall, [100], 200))) { FindsNothing = true },
         new("DraftAsync", (s, _) => Count(s.DraftAsync(Hall, 100, "ann"))) { FindsNothing = true },
         new("DisplayNamesAsync", (s, _) => Count(s.DisplayNamesAsync(["user7"]))),
@@ -138,6 +150,7 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
             INSERT INTO ac_mention SELECT ordering, 'famous', persistence_id, sequence_number, sequence_number, 'ann'
                 FROM ac_journal WHERE persistence_id = 'room/{Hall}';
             INSERT INTO ac_block SELECT 'star', 'user' || n FROM generate_series(1, 20) n;
+            INSERT INTO ac_block VALUES('user4', 'ann');
             INSERT INTO ac_display_name SELECT 'user' || n, 'User ' || n FROM generate_series(1, {size}) n;
             INSERT INTO ac_notify VALUES('room/{Hall}', 'user2', {(int)NotifyLevel.All}, 0);
             INSERT INTO ac_job(id, kind, state, since, due, trace, input)
@@ -155,7 +168,7 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
     {
         using var store = new TestStore(server.Store($"size{size}"));
         await FillAsync(store, size);
-        using var journal = new RoomJournal(store.Address);
+        using var journal = new RoomJournal(store.Address, blocksHide: true);
         var rooms = new RoomStore(new Serving(), journal, _ => { });
         Dictionary<Query, long> pages = [];
         foreach (var query in s_queries)

@@ -162,6 +162,7 @@ public sealed class TokenApp : IAsyncDisposable
                         _folder.At("cluster.db")
                     );
                     (options.Node.Name, options.Limits.FilterTimeout) = (name, TimeSpan.FromSeconds(30));
+                    options.Inbox.Reports = true;
                 })
                 .WithPresence()
                 .WithChatRooms()

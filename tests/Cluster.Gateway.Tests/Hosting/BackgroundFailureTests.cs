@@ -86,9 +86,12 @@ public sealed class BackgroundFailureTests : IDisposable
     }
 
     [Fact]
-    public async Task The_failure_of_a_transient_service_refers_to_the_log()
+    public async Task The_failure_of_a_transient_service_during_the_start_refers_to_the_log()
     {
-        var running = RunAsync([Describe(_ => throw new IOException(), ServiceLifetime.Transient)]);
+        var running = RunAsync([
+            Describe(_ => throw new IOException(), ServiceLifetime.Transient),
+            ServiceDescriptor.Singleton<IHostedService, EndlessStart>(),
+        ]);
 
         Assert.Contains("The log", (await Assert.ThrowsAsync<InvalidOperationException>(() => running)).Message);
     }

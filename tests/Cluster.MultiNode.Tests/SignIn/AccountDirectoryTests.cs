@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Cli;
 using ActorCluster.Client;
 using ActorCluster.MultiNode.Tests.Nodes;
 
@@ -44,6 +45,33 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
 
         await SeeChangesAsync(local);
         await ModerateAsync();
+    }
+
+    [Fact]
+    public async Task An_imported_author_is_shown_by_name()
+    {
+        await _cluster.StartAsync();
+        using Browser lena = new(),
+            local = new();
+        await CallAsync(lena, "POST /account/register", """{"name":"Lena","password":"correct horse"}""");
+        var archive = Directory.CreateDirectory(_cluster.Folder.At("archive")).FullName;
+        await File.WriteAllLinesAsync(
+            Path.Combine(archive, "history.jsonl"),
+            [
+                """{"kind":"archive","version":1}""",
+                """{"kind":"user","user":"U1","name":"Bo Ek"}""",
+                """{"kind":"end"}""",
+            ]
+        );
+        string[] import = ["history", "import", archive, "--store", $"sqlite:{_cluster.Store}"];
+        Assert.Equal(0, await Tool.RunAsync(import, TextWriter.Null, TextWriter.Null));
+
+        foreach (var (browser, caller) in new[] { (lena, ""), (local, "&user=ann") })
+            Assert.Equal(
+                "Bo Ek",
+                (string?)
+                    (await CallAsync(browser, $"GET /api/chat/users?users=U1{caller}"))["profiles"]![0]!["displayName"]
+            );
     }
 
     private async Task SeeChangesAsync(Browser local)

@@ -95,6 +95,10 @@ internal static class ClientFrames
             WriteNumber(json, "until"u8, ToUnixMs(fields.Until));
             WriteList(json, "known"u8, fields.Known);
             WriteOptional(json, "level"u8, fields.Level);
+            WriteOptional(json, "reason"u8, fields.Reason);
+            WriteNumber(json, "report"u8, fields.Report);
+            foreach (var flag in fields.Flags ?? [])
+                json.WriteBoolean(flag, true);
             WriteOptional(json, "outboxKey"u8, fields.OutboxKey);
             WriteCursor(json, fields);
             if (fields.SharedHistory)
@@ -259,6 +263,10 @@ internal static class ClientFrames
             CommandKind.DeleteRoom => "deleteRoom"u8,
             CommandKind.Receipts => "receipts"u8,
             CommandKind.Notify => "notify"u8,
+            CommandKind.Report => "report"u8,
+            CommandKind.Reports => "reports"u8,
+            CommandKind.Decide => "decide"u8,
+            CommandKind.Decisions => "decisions"u8,
             CommandKind.Block => "block"u8,
             CommandKind.Blocked => "blocked"u8,
             CommandKind.Directory => "directory"u8,

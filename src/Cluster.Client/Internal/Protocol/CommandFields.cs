@@ -93,6 +93,13 @@ internal readonly record struct CommandFields
 
     public string? Level { get; init; }
 
+    public string? Reason { get; init; }
+
+    public long? Report { get; init; }
+
+    /// <summary>The names of further fields that are true.</summary>
+    public IEnumerable<string>? Flags { get; init; }
+
     public string? OutboxKey { get; init; }
 
     public long? SeenSeq { get; init; }

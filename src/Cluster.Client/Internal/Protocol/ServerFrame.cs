@@ -29,6 +29,9 @@ internal sealed class ServerFrame
     private IReadOnlyList<string>? _blockedUsers;
     private string? _nextPageCursor;
     private Dictionary<string, long>? _receipts;
+    private List<OpenReport>? _reports;
+    private List<ReportOutcome>? _outcomes;
+    private long _report;
     private bool _isPartial;
     private bool _isAdmin;
     private string _title = "";
@@ -137,6 +140,9 @@ internal sealed class ServerFrame
             },
             CommandKind.Directory => new DirectoryPage(_listedRooms ?? [], _nextPageCursor),
             CommandKind.Receipts => _receipts ?? [],
+            CommandKind.Report => _report,
+            CommandKind.Reports => new ReportPage(_reports ?? [], Before),
+            CommandKind.Decisions => _outcomes ?? [],
             CommandKind.Blocked => _blockedUsers ?? [],
             CommandKind.Members => _memberList ?? [],
             CommandKind.Attach or CommandKind.File => Url,
@@ -225,6 +231,9 @@ internal sealed class ServerFrame
         _blockedUsers = null;
         _nextPageCursor = null;
         _receipts = null;
+        _reports = null;
+        _outcomes = null;
+        _report = 0;
         TakesOutboxKeys = false;
         _isPartial = false;
         _isAdmin = false;
@@ -326,6 +335,12 @@ internal sealed class ServerFrame
             _profiles = FrameListReader.ReadProfiles(ref json);
         else if (json.TryMoveToValue("receipts"u8))
             _receipts = FrameListReader.ReadReceipts(ref json);
+        else if (json.TryMoveToValue("report"u8))
+            _report = json.GetInt64();
+        else if (json.TryMoveToValue("reports"u8))
+            _reports = ReportReader.ReadReports(ref json);
+        else if (json.TryMoveToValue("decisions"u8))
+            _outcomes = ReportReader.ReadOutcomes(ref json);
         else if (json.TryMoveToValue("outboxKeys"u8))
             TakesOutboxKeys = json.GetBoolean();
         else if (json.TryMoveToValue("partial"u8))

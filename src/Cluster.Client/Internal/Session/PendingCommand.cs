@@ -48,6 +48,10 @@ internal enum CommandKind
     Mentions,
     Receipts,
     Notify,
+    Report,
+    Reports,
+    Decide,
+    Decisions,
     EntityState,
 
     /// <summary>A command to an entity. It takes effect exactly once, but is not ordered.</summary>

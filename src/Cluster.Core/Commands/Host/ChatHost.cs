@@ -91,6 +91,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public IAnswerJobs? AnswerJobs { get; init; }
 
+    public List<object> Extensions { get; } = [];
+
     public IRoomStore Store => _store;
 
     /// <summary>The dependencies of the room actors that this node hosts.</summary>
@@ -105,6 +107,8 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     IPresenceHost IChatHost.Presence => Presence;
 
     IMessageSearch IChatHost.Search => Search;
+
+    IReadOnlyList<object> IChatHost.Extensions => Extensions;
 
     /// <summary>
     /// Connects to the shard regions once the node is a cluster member. A region is null if this program does not host

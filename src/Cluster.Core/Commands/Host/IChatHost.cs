@@ -18,6 +18,9 @@ internal interface IChatHost : IRoomHost
 
     IAnswerJobs? AnswerJobs => null;
 
+    /// <summary>The services of higher layers that have requests of their own.</summary>
+    IReadOnlyList<object> Extensions => [];
+
     /// <summary>
     /// Returns false if the rooms are overloaded. A client's request that would change state must then be rejected.
     /// </summary>

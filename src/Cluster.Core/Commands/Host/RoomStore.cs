@@ -140,6 +140,11 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries) =>
         ReadAsync(() => journal.Inbox.WithLastMessagesAsync(entries));
 
+    public Task<IReadOnlyList<OwnRoom>?> WithVisibleLastAsync(string user, IReadOnlyList<OwnRoom> entries) =>
+        journal.Previews is { } previews && entries.Count > 0
+            ? ReadAsync(() => previews.WithVisibleLastAsync(user, entries))
+            : Task.FromResult<IReadOnlyList<OwnRoom>?>(entries);
+
     public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) =>
         ReadAsync(() => journal.Inbox.ReceiptsAsync(room));
 

@@ -45,6 +45,9 @@ internal sealed record OwnRoomsRequest(long Skip = 0) : Request<OwnRoomsPage>(Ro
         if ((lacking is [] ? [] : await store.WithLastMessagesAsync(lacking).ConfigureAwait(false)) is not { } found)
             return Rejections.DatabaseUnavailable();
         var withLast = found.ToDictionary(room => room.Room);
-        return Result.Of(new OwnRoomsPage(page.ConvertAll(room => withLast.GetValueOrDefault(room.Room, room)), next));
+        page = page.ConvertAll(room => withLast.GetValueOrDefault(room.Room, room));
+        return await store.WithVisibleLastAsync(context.Caller.User, page).ConfigureAwait(false) is { } visible
+            ? Result.Of(new OwnRoomsPage([.. visible.OrderByDescending(room => room.At)], next))
+            : Rejections.DatabaseUnavailable();
     }
 }

@@ -39,8 +39,8 @@ internal static class PropertyDefaults
     }
 
     /// <summary>
-    /// Returns whether a missing property loses the value of its initializer. The serializer's generated code assigns
-    /// every init-only property, even if the JSON lacks it.
+    /// Returns whether a missing property loses the value of its initializer. Code that was generated before .NET 11
+    /// assigns every init-only property, even if the JSON lacks it.
     /// </summary>
     public static bool IsInitializerSkipped(TypedObject owner, JsonPropertyInfo property)
     {

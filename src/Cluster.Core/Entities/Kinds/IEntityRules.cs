@@ -88,10 +88,10 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// </summary>
     /// <remarks>
     /// <para>
-    /// A new property of an event needs no conversion if it has a default. With a generated
-    /// <c>JsonSerializerContext</c>, do not give that default by the initializer of an <c>init</c> property, which the
-    /// serializer skips. A struct needs <c>[JsonConstructor]</c> for its defaults to apply, written <c>[method:
-    /// JsonConstructor]</c> on a record struct. A tuple is stored by position, so keep its order.
+    /// A new property of an event needs no conversion if it has a default. A <c>JsonSerializerContext</c> in a project
+    /// for .NET 10 or earlier skips the initializer of an <c>init</c> property, so do not give the default that way. A
+    /// struct needs <c>[JsonConstructor]</c> for its defaults to apply, written <c>[method: JsonConstructor]</c> on a
+    /// record struct. A tuple is stored by position, so keep its order.
     /// </para>
     /// <para>
     /// In a rolling update, an older build ignores a new property of an event or a command while it has its constant

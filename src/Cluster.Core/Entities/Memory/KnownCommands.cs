@@ -12,12 +12,12 @@ internal sealed class KnownCommands(JsonCodec commands)
 
     private const int TrimEveryEvents = 1_024;
 
-    private readonly RecentResults _withoutEvents = new();
+    private readonly RecentResults<JsonResult> _withoutEvents = new();
 
     /// <summary>
     /// The accepted effects. The database would stop a duplicate too, but at the price of restarting the entity.
     /// </summary>
-    private RecentResults? _effects;
+    private RecentResults<JsonResult>? _effects;
 
     /// <summary>The executed commands. The count of each holds its <see cref="JsonEvent.Meaning"/>.</summary>
     public CommandWindow Window { get; } = new();

@@ -19,6 +19,6 @@ internal sealed class RoomWebhook(RoomWebhookOptions options) : IFeedHandler
     public Task HandleNoticeAsync(FeedEvent message, UnreadNotice notice, CancellationToken cancel) =>
         PostAsync(notice.Id, WebhookBody.Build(message, notice.User, notice.Room), cancel);
 
-    private Task PostAsync(Guid id, string body, CancellationToken cancel) =>
+    public Task PostAsync(Guid id, string body, CancellationToken cancel) =>
         StandardWebhook.PostAsync(options.Url, options.Secrets, $"evt_{id:N}", body, DateTimeOffset.UtcNow, cancel);
 }

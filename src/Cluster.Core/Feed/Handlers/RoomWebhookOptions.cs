@@ -39,13 +39,13 @@ public sealed class RoomWebhookOptions
     /// The types of event to send, such as <c>message.sent</c>, separated by commas. <c>message.missed</c> needs
     /// <c>WithPresence</c>.
     /// </summary>
-    /// <value>All but <c>message.missed</c>, <c>message.unread</c> and <c>room.deleted</c></value>
+    /// <value>All but <c>message.missed</c>, <c>message.unread</c>, <c>room.deleted</c> and those of reports</value>
     /// <remarks>
     /// Missed and unread messages are sent by feed handlers of their own, <c>webhook-NAME-missed</c> and
     /// <c>webhook-NAME-unread</c>.
     /// </remarks>
     public string Events { get; set; } =
-        string.Join(',', WebhookBody.Types.Except([WebhookBody.Missed, WebhookBody.Unread, WebhookBody.RoomDeleted]));
+        string.Join(',', WebhookBody.Types.Except([.. WebhookBody.Derived, WebhookBody.RoomDeleted]));
 
     /// <summary>
     /// Whether <c>message.missed</c> and <c>message.unread</c> are also sent for the replies that

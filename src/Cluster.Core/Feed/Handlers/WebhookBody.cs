@@ -16,6 +16,8 @@ internal static partial class WebhookBody
     public const string Missed = "message.missed";
     public const string Unread = "message.unread";
     public const string RoomDeleted = "room.deleted";
+    public const string ReportOpened = "report.opened";
+    public const string ReportDecided = "report.decided";
 
     public static readonly ImmutableArray<string> Types =
     [
@@ -32,7 +34,12 @@ internal static partial class WebhookBody
         "conference.changed",
         Unread,
         RoomDeleted,
+        ReportOpened,
+        ReportDecided,
     ];
+
+    /// <summary>The types that stand for no event of a room.</summary>
+    public static readonly ImmutableArray<string> Derived = [Missed, Unread, ReportOpened, ReportDecided];
 
     private static readonly JsonWriterOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -56,18 +63,12 @@ internal static partial class WebhookBody
     /// <param name="entry">For a notice: the room in the list of the recipient.</param>
     public static string Build(FeedEvent feedEvent, string? recipient = null, OwnRoom? entry = null)
     {
-        var buffer = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(buffer, s_json))
+        var type =
+            recipient is null ? TypeOf(feedEvent)
+            : entry is null ? Missed
+            : Unread;
+        return Build(type, feedEvent.Entry.At, json =>
         {
-            json.WriteStartObject();
-            json.WriteString(
-                "type",
-                recipient is null ? TypeOf(feedEvent)
-                    : entry is null ? Missed
-                    : Unread
-            );
-            json.WriteString("timestamp", feedEvent.Entry.At.UtcDateTime);
-            json.WriteStartObject("data");
             WriteData(json, feedEvent);
             if (recipient is not null)
                 json.WriteString("recipient", recipient);
@@ -77,7 +78,19 @@ internal static partial class WebhookBody
                 json.WriteNumber("unread", entry.Unread);
                 json.WriteNumber("mentions", entry.Mentions);
             }
+        });
+    }
 
+    public static string Build(string type, DateTimeOffset at, Action<Utf8JsonWriter> writeData)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(buffer, s_json))
+        {
+            json.WriteStartObject();
+            json.WriteString("type", type);
+            json.WriteString("timestamp", at.UtcDateTime);
+            json.WriteStartObject("data");
+            writeData(json);
             json.WriteEndObject();
             json.WriteEndObject();
         }
@@ -97,7 +110,7 @@ internal static partial class WebhookBody
         facts.Write(json);
     }
 
-    private static void WriteRoom(Utf8JsonWriter json, string room)
+    public static void WriteRoom(Utf8JsonWriter json, string room)
     {
         var kind = RoomKey.KindOf(room);
         json.WriteStartObject("room");

@@ -10,7 +10,7 @@ namespace ActorCluster.Files;
 /// rule are noted on the methods.
 /// </summary>
 /// <remarks>
-/// This class calls <c>fsync</c> itself, because on Unix <see cref="RandomAccess.FlushToDisk"/> of .NET 10 ignores a
+/// This class calls <c>fsync</c> itself, because on Unix <see cref="RandomAccess.FlushToDisk"/> can ignore a
 /// failed <c>fsync</c>. NFS reports a full share, an exceeded quota and a timeout through exactly that call.
 /// </remarks>
 internal static class Disk

@@ -24,6 +24,11 @@ internal sealed record Reason(string Name, string Text)
         NeedsAttention = true,
     };
 
+    public static readonly Reason OtherUsers = new(
+        "other-users",
+        "A user has another id than in an earlier import, so the conversation is imported again for that id."
+    );
+
     public static readonly Reason RoomExists = new(
         "room-exists",
         "The room exists, and did not come from this source. "

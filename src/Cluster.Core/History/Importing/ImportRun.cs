@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
+using ActorCluster.Entities;
+using ActorCluster.Files;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.UserData;
@@ -21,9 +23,18 @@ internal sealed class ImportRun
     private readonly StoreReader _reader;
     private readonly RoomReplay _replay;
     private readonly List<(string User, string Name)> _names = [];
+    private readonly UserMapping _users;
     private Stopwatch? _sinceErased;
 
-    private ImportRun(HistorySite site, ArchiveFolder folder, HistoryImportOptions options)
+    /// <summary>Whether a room of the source was imported before.</summary>
+    private bool _continuesEarlier;
+
+    private ImportRun(
+        HistorySite site,
+        ArchiveFolder folder,
+        HistoryImportOptions options,
+        Func<string, IEnumerable<string>>? earlierIdsOf
+    )
     {
         _folder = folder;
         Journal = site.Journal;
@@ -34,6 +45,7 @@ internal sealed class ImportRun
         Writer = options.IsDryRun ? null : new(site, Imports, folder, Pace);
         Limits = new(site.Retention, site.Now, options.SkipsExpired);
         Tally = new(options.Progress, options.IsDryRun);
+        _users = new(options.Users, Tally, earlierIdsOf);
     }
 
     public RoomJournal Journal { get; }
@@ -66,24 +78,44 @@ internal sealed class ImportRun
         CancellationToken cancel
     )
     {
-        if (site.OlderNode is { } node && !options.IsDryRun)
-            throw new HistoryException(
-                $"Node {node} runs an older release, which would give imported events to handlers and webhooks. "
-                    + "Upgrade or stop it first."
-            );
+        var olderNode = site.OlderNode is { } node
+            ? $"Node {node} runs an older release, which would give imported events to handlers and webhooks. "
+                + "Upgrade or stop it first."
+            : null;
+        if (olderNode is not null && !options.IsDryRun)
+            throw new HistoryException(olderNode);
         using var folder = new ArchiveFolder(path);
-        var check = new ImportRun(site, folder, options with { IsDryRun = true });
+        var mapped = new MappedUsers(site.Journal.Store, new(site.Journal.Store, connectionsMax: 1));
+        var earlierIdsOf = site.LacksImportTable ? null : await mapped.ReadAsync().ConfigureAwait(false);
+        var check = new ImportRun(site, folder, options with { IsDryRun = true }, earlierIdsOf);
         var report = await check.PassAsync(read(folder), site.Now, cancel).ConfigureAwait(false);
+        string?[] possible =
+        [
+            olderNode,
+            report.Files > 0 ? await check.FileStoreFaultAsync().ConfigureAwait(false) : null,
+            check._continuesEarlier ? check._users.ConflictWithEarlier(check.Limits.Erased) : null,
+        ];
+        List<string> obstacles = [.. possible.OfType<string>()];
         if (options.IsDryRun)
-            return report;
+            return obstacles is []
+                ? report
+                : report with
+                {
+                    Notes = [.. report.Notes, .. obstacles],
+                    NeedsAttention = true,
+                };
+        if (obstacles is [var obstacle, ..])
+            throw new HistoryException($"Nothing was imported. {obstacle}");
         if (
             !options.SkipsExpired
             && (check.Tally.NoteOn(check.Limits.Expired) ?? check.Tally.NoteOn(check.Limits.TooLong)) is { } note
         )
             throw new HistoryException($"Nothing was imported, because history would be lost. {note}");
-        return await new ImportRun(site, folder, options)
-            .PassAsync(read(folder), site.Now, cancel)
-            .ConfigureAwait(false);
+        var run = new ImportRun(site, folder, options, earlierIdsOf: null);
+        foreach (var users in check._users.Mapped.Chunk(NamesPerCommit))
+            await run.Writer!.WriteAsync([.. users.Select(user => mapped.Add(user.Key, user.Value))], cancel)
+                .ConfigureAwait(false);
+        return await run.PassAsync(read(folder), site.Now, cancel).ConfigureAwait(false);
     }
 
     public async Task BeforeBatchAsync(CancellationToken cancel)
@@ -108,14 +140,28 @@ internal sealed class ImportRun
         }
     }
 
+    /// <summary>Returns why files cannot be stored; null if they can.</summary>
+    private async Task<string?> FileStoreFaultAsync()
+    {
+        try
+        {
+            if (Journal.Files.Contents.Stores.Preferred is GuardedFileStore external)
+                await external.ProbeAsync().ConfigureAwait(false);
+            return null;
+        }
+        catch (CallFailedException cause) when (cause.FileStore is not null)
+        {
+            return cause.Message;
+        }
+    }
+
     private async Task<HistoryReport> PassAsync(
         IEnumerable<ArchiveRecord> records,
         DateTimeOffset now,
         CancellationToken cancel
     )
     {
-        var users = new UserMapping(Options.Users, Tally);
-        var check = new ArchiveCheck(_folder, users, Options.RoomPrefix, now);
+        var check = new ArchiveCheck(_folder, _users, Options.RoomPrefix, now);
         RoomImport? room = null;
         foreach (var record in records)
         {
@@ -123,7 +169,7 @@ internal sealed class ImportRun
             {
                 case ArchiveEntry entry when room is not null:
                     await room.AddAsync(check.Check(entry), cancel).ConfigureAwait(false);
-                    users.CountAuthor(entry);
+                    _users.CountAuthor(entry);
                     break;
                 case ArchiveRoom next:
                     await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
@@ -131,7 +177,7 @@ internal sealed class ImportRun
                     room = await OpenAsync(check.Check(next)).ConfigureAwait(false);
                     break;
                 case ArchiveUser user:
-                    var id = users.IdOf(user.User, user.Place, user.Aliases);
+                    var id = _users.IdOf(user.User, user.Place, user.Aliases);
                     user.NameHere = Options.Names.GetValueOrDefault(id);
                     _names.Add((id, DisplayNames.Clean(user.NameHere ?? user.Name ?? "")));
                     if (_names.Count == NamesPerCommit)
@@ -147,7 +193,7 @@ internal sealed class ImportRun
 
         await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
         await WriteNamesAsync(cancel).ConfigureAwait(false);
-        users.Finish(Options.Heading);
+        _users.Finish(Options.Heading);
         return Tally.ToReport();
     }
 
@@ -157,13 +203,17 @@ internal sealed class ImportRun
         var kind = RoomKey.KindOf(key);
 
         // A room continues where it was imported, even if its original was renamed or this run has a prefix.
-        foreach (
-            var source in kind == RoomKind.Direct
-                ? []
-                : new[] { wanted.Source, wanted.PlainSource }.OfType<string>().Distinct()
-        )
+        foreach (var source in new[] { wanted.Source, wanted.PlainSource }.OfType<string>().Distinct())
         {
             var earlier = await Imports.RoomsOfAsync(source).ConfigureAwait(false);
+            _continuesEarlier |= earlier.Count > 0;
+            if (kind == RoomKind.Direct)
+            {
+                if (earlier.Count > 0 && !earlier.Contains(key))
+                    wanted = wanted with { Losses = [.. wanted.Losses, Reason.OtherUsers] };
+                break;
+            }
+
             if (earlier.Find(room => RoomKey.KindOf(room) == kind) is not { } found)
             {
                 if (earlier.Count > 0)

@@ -5,21 +5,30 @@ namespace ActorCluster.History;
 /// <summary>Gives the users of an archive their ids here. Not thread-safe.</summary>
 internal sealed class UserMapping
 {
-    private const int ListedAuthorsMax = 100;
+    private const int ListedMax = 100;
 
     private readonly IReadOnlyDictionary<string, string> _given;
     private readonly Dictionary<string, string> _keys = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> _unused;
     private readonly HistoryTally _tally;
+    private readonly Func<string, IEnumerable<string>>? _earlierIdsOf;
 
-    /// <summary>The new id of each user who was seen. It stays empty without a mapping.</summary>
+    /// <summary>The new id of each user who was seen. It stays empty without a mapping, now or earlier.</summary>
     private readonly Dictionary<string, string> _ids = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, (string Names, long Messages)> _unmapped = new(StringComparer.Ordinal);
 
+    /// <param name="given">The new ids, by users' former ids or aliases.</param>
+    /// <param name="tally">Gets the users whom the mapping or the source lacks.</param>
+    /// <param name="earlierIdsOf">The result of <see cref="MappedUsers.ReadAsync"/>.</param>
     /// <exception cref="HistoryException">A new id is invalid.</exception>
-    public UserMapping(IReadOnlyDictionary<string, string> given, HistoryTally tally)
+    public UserMapping(
+        IReadOnlyDictionary<string, string> given,
+        HistoryTally tally,
+        Func<string, IEnumerable<string>>? earlierIdsOf
+    )
     {
+        _earlierIdsOf = earlierIdsOf;
         _given = given;
         _tally = tally;
         _unused = [.. given.Keys];
@@ -29,6 +38,9 @@ internal sealed class UserMapping
             _keys.TryAdd(key, key);
         }
     }
+
+    /// <summary>The users who were seen and have got another id.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Mapped => _ids.Where(user => user.Key != user.Value);
 
     /// <summary>Returns the id if it is valid here.</summary>
     public static string Validate(string? id, ArchivePlace place) =>
@@ -42,7 +54,7 @@ internal sealed class UserMapping
     /// <summary>Returns a user's id here. Give the aliases before the user occurs elsewhere.</summary>
     public string IdOf(string? user, ArchivePlace place, IReadOnlyList<string>? aliases = null)
     {
-        if (_given.Count == 0 || user is null)
+        if ((_given.Count == 0 && _earlierIdsOf is null) || user is null)
             return Validate(user, place);
         if (_ids.TryGetValue(user, out var known))
             return known;
@@ -63,12 +75,36 @@ internal sealed class UserMapping
             _unmapped[user] = known with { Messages = known.Messages + 1 };
     }
 
+    /// <summary>
+    /// Returns why this mapping cannot continue an earlier import; null if it can. A user who was mapped must be mapped
+    /// again, and to the same id if that was erased.
+    /// </summary>
+    public string? ConflictWithEarlier(IReadOnlySet<string> erased)
+    {
+        List<string> rows =
+        [
+            .. from user in _ids
+            let earlier = _earlierIdsOf?.Invoke(user.Key) ?? []
+            where !earlier.Contains(user.Value)
+            from id in earlier
+            where _unmapped.ContainsKey(user.Key) || erased.Contains(id)
+            select $"{user.Key},{id}",
+        ];
+        return rows.Count == 0
+            ? null
+            : "An earlier import gave ids to users whom this one would import again as others. Give its mapping, and keep "
+                + $"the rows of deleted accounts. It needs these rows:\n{string.Join('\n', rows.Take(ListedMax))}"
+                + (rows.Count > ListedMax ? $"\nand {rows.Count - ListedMax:N0} more" : "");
+    }
+
     /// <summary>Reports the users whom the mapping or the source lacks.</summary>
     public void Finish(string? heading)
     {
+        if (_given.Count == 0)
+            return;
         var unmapped = _unmapped.Values.OrderByDescending(user => user.Messages).ToList();
         unmapped.ForEach(user => _tally.Change(Reason.Unmapped, new(user.Names)));
-        foreach (var (names, messages) in unmapped.Where(user => user.Messages > 0).Take(ListedAuthorsMax))
+        foreach (var (names, messages) in unmapped.Where(user => user.Messages > 0).Take(ListedMax))
             _tally.Details.Add($"Unmapped author: {names}. Messages: {messages:N0}.");
         foreach (var key in _unused.Where(key => key != heading))
             _tally.Change(Reason.UnusedMapping, new(key));

@@ -80,4 +80,17 @@ internal static class JournalSchema
                 """,
         ];
     }
+
+    /// <summary>
+    /// Returns the SQL that defines <c>ids(id, number)</c>: the next persistence ids after <c>@after</c>, and a null
+    /// after the last. It skips through the index, so long histories cost nothing extra.
+    /// </summary>
+    public static string WithIds(string journal, int count) =>
+        $"""
+            WITH RECURSIVE ids(id, number) AS (
+                SELECT (SELECT min(persistence_id) FROM {journal} WHERE persistence_id > @after), 1
+                UNION ALL
+                SELECT (SELECT min(persistence_id) FROM {journal} WHERE persistence_id > id), number + 1
+                FROM ids WHERE id IS NOT NULL AND number < {count})
+            """;
 }

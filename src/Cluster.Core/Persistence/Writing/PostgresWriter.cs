@@ -100,6 +100,7 @@ internal sealed class PostgresWriter : IStoreWriter
     private static bool MayBeCausedByOneWrite(Exception error) =>
         error
             is EncoderFallbackException
+                or InvalidCastException { InnerException: EncoderFallbackException }
                 or PostgresException { SqlState: ['2', '2' or '3', ..] or ['5', '4', ..] or "40P01" };
 
     /// <summary>

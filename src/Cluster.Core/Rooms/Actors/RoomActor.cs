@@ -169,7 +169,7 @@ internal abstract class RoomActor : EntityActor
     {
         if (!TryAdmit(call, caller))
             return;
-        var turn = _memory.Handle(call.Command, call.Id, call.After, NowUnixMs);
+        var turn = _memory.Handle(call.Command, call.Id, call.After, NowUnixMs, call.Number);
         _conversation?.OnDecided(call.Command, _memory.Head);
         var reply = new CallReply(call.Number, turn.Reply, turn.Failure);
         if (turn.Stored is { } stored)

@@ -7,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// <summary>The tables of mentions, and the statements that change them. The tables hold no message text.</summary>
 internal sealed class MentionTables(StoreAddress store)
 {
-    private const string Name = "ac_mention";
+    public const string Name = "ac_mention";
 
     private readonly string _journal = store.Table(JournalSchema.Journal);
     private readonly string _members = store.Table(RoomSchema.Members);

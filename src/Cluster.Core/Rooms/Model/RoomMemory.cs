@@ -37,6 +37,9 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     private readonly IRoomRules _room = rules;
     private CommandWindow _window = new();
     private EventlessReplies? _eventless;
+
+    /// <summary>The replies without an effect that <see cref="_eventless"/> does not keep, by their call.</summary>
+    private RecentResults<RoomReply>? _byCall;
     private long _messageCount;
     private long _headAt;
     private long _createdAt;
@@ -51,9 +54,13 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     public int Size => Members + _window.Count;
 
     /// <summary>Decides on a command, and applies its events.</summary>
-    public RoomTurn Handle(RoomCommand command, CommandId id, long after, long nowUnixMs)
+    /// <remarks>
+    /// A node resends a call whose reply is slow, with the same <paramref name="callNumber"/>. If the first copy had no
+    /// effect, the later one has none either, because the caller may already have that reply.
+    /// </remarks>
+    public RoomTurn Handle(RoomCommand command, CommandId id, long after, long nowUnixMs, long? callNumber = null)
     {
-        var turn = Decide(command, id, after, nowUnixMs);
+        var turn = Decide(command, id, after, nowUnixMs, callNumber);
         if (command is not (JoinCommand or CreateCommand) || turn.Reply is not { Refusal: RoomRefusal.None } joined)
             return turn;
         var firstReadable = _room.ReadsFrom(command.User);
@@ -78,7 +85,7 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
 
     IReplacingSnapshot IEntityMemory.Save(long nowUnixMs) => Save(nowUnixMs);
 
-    private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs)
+    private RoomTurn Decide(RoomCommand command, CommandId id, long after, long nowUnixMs, long? callNumber)
     {
         var isOvertaken = false;
         switch (_window.Find(id, out var executed))
@@ -107,8 +114,9 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             _ when IsForEarlierRoom(command) => RoomRefusal.NotInRoom,
             _ => _room.Decide(command, nowUnixMs),
         };
+        var earlier = _eventless?.Find(id, command) ?? (callNumber is { } known ? _byCall?.Find(id, known) : null);
         // The reply to a join opens a stream, so it must describe the current membership.
-        if (_eventless?.Find(id, command) is { } earlier && (command is not JoinCommand || decision.Event is not null))
+        if (earlier is not null && (command is not JoinCommand || decision.Event is not null))
             return new RoomTurn(null, earlier with { Since = _room.JoinedSeq(command.User) });
         if (decision.Event is not { } roomEvent)
         {
@@ -116,6 +124,8 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             var reply = WithoutEffect(decision);
             if (reply.Refusal == RoomRefusal.None && after != EntityCall.Unordered && !command.HasIdempotencyKey)
                 (_eventless ??= new()).Add(id, command, reply);
+            else
+                KeepForCopies(reply);
             return new RoomTurn(null, reply, NeedsNoConfirmation: decision.Refusal == RoomRefusal.TextTooLong);
         }
         if (isOvertaken)
@@ -123,9 +133,16 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
         if (decision.Refusal != RoomRefusal.None)
         {
             _window.RecordHandled(id);
-            return new RoomTurn(Record(roomEvent, default, 0, nowUnixMs), WithoutEffect(decision));
+            return new RoomTurn(Record(roomEvent, default, 0, nowUnixMs), KeepForCopies(WithoutEffect(decision)));
         }
         return RecordAccepted(decision, roomEvent, id, command.Fingerprint, nowUnixMs);
+
+        RoomReply KeepForCopies(RoomReply reply)
+        {
+            if (callNumber is { } number)
+                (_byCall ??= new()).Add(id, number, reply, nowUnixMs);
+            return reply;
+        }
     }
 
     private bool IsForEarlierRoom(RoomCommand command)

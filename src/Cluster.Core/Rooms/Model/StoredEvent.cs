@@ -39,4 +39,28 @@ internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Com
 /// <summary>The origin of an imported event.</summary>
 /// <param name="Source">A hash of the room in the archive; never 0.</param>
 /// <param name="Id">The entry's id there; 0 for an event that the import has added.</param>
-internal readonly record struct ImportMark(uint Source, long Id);
+internal readonly record struct ImportMark(uint Source, long Id)
+{
+    /// <summary>The source of events from another cluster. Those of archives are odd.</summary>
+    private const uint Transferred = 2;
+
+    /// <summary>The notices of the event that the other cluster had not sent. They are sent here.</summary>
+    public PendingNotices Pending => Source == Transferred ? (PendingNotices)Id : PendingNotices.None;
+
+    /// <summary>
+    /// Returns an event's mark in the next cluster. A notice that was sent never becomes pending again.
+    /// </summary>
+    public static ImportMark AfterTransfer(ImportMark? mark, PendingNotices pending) =>
+        mark is { Source: not Transferred } imported
+            ? imported
+            : new(Transferred, (long)(pending & (mark?.Pending ?? pending)));
+}
+
+/// <summary>The kinds of feed handlers that get a message only after a delay. The values are stored.</summary>
+[Flags]
+internal enum PendingNotices
+{
+    None = 0,
+    Missed = 1,
+    Unread = 2,
+}

@@ -25,17 +25,12 @@ internal sealed class ExpiryRows(StoreAddress store, StoreReader reader)
     /// <summary>
     /// Returns the next persistence ids, each with the sequence number and time of its oldest event that
     /// <see cref="Blank"/> has not replaced. If an id has no such event, these are 0 and <see cref="long.MaxValue"/>.
-    /// The query skips through the index, so long histories cost nothing extra.
     /// </summary>
     public Task<List<(string Id, long Seq, long Created)>> FirstOfEachAsync(string after) =>
         reader.ReadAsync(
             new(
                 $"""
-                WITH RECURSIVE ids(id, number) AS (
-                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > @after), 1
-                    UNION ALL
-                    SELECT (SELECT min(persistence_id) FROM {_journal} WHERE persistence_id > id), number + 1
-                        FROM ids WHERE id IS NOT NULL AND number < {RoomsPerRead})
+                {JournalSchema.WithIds(_journal, RoomsPerRead)}
                 SELECT id, j.sequence_number, j.created
                 FROM ids LEFT JOIN {_journal} j ON j.ordering = (
                     SELECT ordering FROM {_journal}

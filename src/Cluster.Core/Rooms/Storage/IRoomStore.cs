@@ -109,6 +109,10 @@ internal interface IRoomStore
     /// <summary>See <see cref="InboxQueries.WithLastMessagesAsync"/>.</summary>
     Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries);
 
+    /// <summary>See <see cref="VisiblePreviews.WithVisibleLastAsync"/>.</summary>
+    Task<IReadOnlyList<OwnRoom>?> WithVisibleLastAsync(string user, IReadOnlyList<OwnRoom> entries) =>
+        Task.FromResult<IReadOnlyList<OwnRoom>?>(entries);
+
     /// <summary>See <see cref="InboxQueries.ReceiptsAsync"/>.</summary>
     Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room);
 

@@ -70,9 +70,11 @@ internal sealed class InboxQueries(StoreAddress store, Func<long> oldestKeptTick
         );
 
     /// <summary>Shortens the message in a column.</summary>
-    public static RoomItem? PreviewAt(DbDataReader row, int column, long seq)
+    public static RoomItem? PreviewAt(DbDataReader row, int column, long seq) =>
+        PreviewOf(EventRow.At(row, RoomWire.Message, column).DecodeUnlessDamaged()?.ToItem(seq));
+
+    public static RoomItem? PreviewOf(RoomItem? item)
     {
-        var item = EventRow.At(row, RoomWire.Message, column).DecodeUnlessDamaged()?.ToItem(seq);
         if (item?.Event is not SaidEvent message)
             return null;
         var length = message.Text.EnumerateRunes().Take(PreviewCharacters).Sum(rune => rune.Utf16SequenceLength);

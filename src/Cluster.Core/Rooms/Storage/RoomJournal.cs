@@ -31,11 +31,15 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <param name="age">No read returns events older than this; zero for any age.</param>
     /// <param name="clock">The clock for the age; the system's by default.</param>
     /// <param name="replyNotices">See <see cref="ChatRooms.InboxOptions.ReplyNotices"/>.</param>
+    /// <param name="blocksHide">See <see cref="ChatRooms.InboxOptions.BlocksHide"/>.</param>
+    /// <param name="previewsSkipDeleted">See <see cref="VisiblePreviews"/>.</param>
     public RoomJournal(
         StoreAddress store,
         TimeSpan age = default,
         TimeProvider? clock = null,
-        bool replyNotices = false
+        bool replyNotices = false,
+        bool blocksHide = false,
+        bool previewsSkipDeleted = false
     )
         : base(store)
     {
@@ -50,7 +54,10 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Backlog = new JournalBacklog(store, Reader, clock);
         Threads = new ThreadReader(store, Backlog, OldestTicks);
         Mentions = new UserMentions(store, Backlog, OldestTicks, clock, replyNotices ? Threads : null);
-        Unread = new UnreadCounts(store, Reader, Backlog, Mentions);
+        _messages = new MessagePages(store, Reader, OldestTicks);
+        var hidden = blocksHide ? new BlockedAuthors(store, Reader, Conversations) : null;
+        Previews = blocksHide || previewsSkipDeleted ? new(_messages, hidden, previewsSkipDeleted) : null;
+        Unread = new UnreadCounts(store, Reader, Backlog, Mentions, hidden);
         Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
         Starts = new RoomStarts(store, Reader);
@@ -58,7 +65,6 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Inbox = new InboxQueries(store, OldestTicks);
         StreamEnds = new StreamEnds(store);
         DirectoryNames = new DirectoryNames(store, Reader);
-        _messages = new MessagePages(store, Reader, OldestTicks);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _pageSql = $"""
@@ -102,6 +108,9 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     public StoredMemberships Memberships { get; }
 
     public UnreadCounts Unread { get; }
+
+    /// <summary>Null if any message can be a room's last one.</summary>
+    public VisiblePreviews? Previews { get; }
 
     public UserMentions Mentions { get; }
 

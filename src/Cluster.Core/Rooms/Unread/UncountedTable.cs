@@ -37,7 +37,7 @@ internal readonly record struct UncountedMessage(string User, string Id, long Se
 /// </summary>
 internal sealed class UncountedTable(StoreAddress store)
 {
-    private const string Name = "ac_uncounted";
+    public const string Name = "ac_uncounted";
     private const int Block = SequenceSet.BlockLength;
 
     public string Table { get; } = store.Table(Name);

@@ -16,7 +16,8 @@ internal sealed class UnreadCounts(
     StoreAddress store,
     StoreReader reader,
     JournalBacklog backlog,
-    UserMentions mentions
+    UserMentions mentions,
+    BlockedAuthors? hidden = null
 )
 {
     // Other fields may contain the author's bytes, so the rows that match are parsed to make sure.
@@ -33,20 +34,39 @@ internal sealed class UnreadCounts(
     /// <exception cref="DbException">The database is unavailable.</exception>
     public async Task<List<OwnRoom>> WithCountsAsync(string user, List<ListedRoom> rooms)
     {
+        HashSet<string> blocked = [];
+        if (
+            hidden is not null
+            && rooms.Exists(room =>
+                room.Entry.Unread + room.HalfRead.Count > 0 && BlockedAuthors.HideIn(room.Entry.Room)
+            )
+        )
+        {
+            blocked = await hidden.OfAsync(user).ConfigureAwait(false);
+            await hidden.UncountAsync(blocked, rooms).ConfigureAwait(false);
+        }
+
         var entries = await CountLaterMessagesAsync(user, rooms).ConfigureAwait(false);
         for (var i = 0; i < rooms.Count; i++)
         {
             if (rooms[i].HalfRead.Count > 0)
-                entries[i] = await WithHalfReadAsync(user, entries[i], rooms[i].HalfRead).ConfigureAwait(false);
+                entries[i] = await WithHalfReadAsync(user, entries[i], rooms[i].HalfRead, blocked)
+                    .ConfigureAwait(false);
         }
         return entries;
     }
 
     /// <summary>These messages were all open at one moment, so there are few.</summary>
-    private async Task<OwnRoom> WithHalfReadAsync(string user, OwnRoom entry, IReadOnlyList<long> halfRead)
+    private async Task<OwnRoom> WithHalfReadAsync(
+        string user,
+        OwnRoom entry,
+        IReadOnlyList<long> halfRead,
+        HashSet<string> blocked
+    )
     {
         var messages = await mentions.FindAsync(entry.Room, halfRead).ConfigureAwait(false);
         messages.RemoveAll(message => !Counts(message.Content, user));
+        messages.RemoveAll(message => BlockedAuthors.HideIn(entry.Room) && blocked.Contains(message.Content.User));
         var mentioned = 0;
         foreach (var message in messages.Where(mentions.MayMention))
             mentioned += (await mentions.UnreadByAsync(message).ConfigureAwait(false)).Contains(user) ? 1 : 0;

@@ -2,7 +2,7 @@
 
 import { ClusterClientError, addressOf } from '../actor-cluster-client.js';
 import { SIGNAL, run } from '../store/client-keys.js';
-import { isDoneAlready } from './commands.js';
+import { isDoneAlready, lastSeenIn } from './commands.js';
 import { hasLostFiles, needsUpload } from './queue.js';
 import { withThumbnail } from './thumbnail.js';
 
@@ -24,7 +24,8 @@ export async function attempt(client, queue, entry) {
   const control = entry.attempt = new AbortController();
   const { signal } = control;
   try {
-    queue.confirm(entry, await (entry.command ? sendCommand(client, queue, entry, signal) : sendMessage(client, queue, entry, signal)));
+    const result = await (entry.command ? sendCommand(client, queue, entry, signal) : sendMessage(client, queue, entry, signal));
+    queue.confirm(entry, result, lastSeenIn(client, entry.room));
   } catch (cause) {
     const error = /** @type {ClusterClientError} */ (cause);
     const isRecognized = entry.command ? true : isKeyed(client, entry);

@@ -1,7 +1,7 @@
 // The rules of the queue's entries: which replaces which, and which waits for which.
 // Apart from messages, each command sets a value. So the last one wins, and a repeat is harmless.
 
-/** @import { NotifyLevel } from '../actor-cluster-client.js' */
+/** @import { ClusterClient, NotifyLevel } from '../actor-cluster-client.js' */
 /** @import { Entry, MessageEntry } from './queue.js' */
 /**
  * @typedef {'edit' | 'delete' | 'react' | 'pinMessage' | 'unpinMessage' | 'stopMessage' | 'read' | 'notify'
@@ -118,10 +118,20 @@ export const isDoneAlready = ({ kind }, code, isRepeat) =>
 /**
  * The command that brings a stored message to what its user has made of it meanwhile, if any.
  * @param {MessageEntry} entry
- * @param {number} seq
+ * @param {Pick<Fields, 'seq' | 'asOf'>} target
  * @returns {Command | null}
  */
-export function followUpOf({ draft: { text, data }, isRevised, isWithdrawn }, seq) {
-  if (isWithdrawn) return { kind: 'delete', fields: { seq } };
-  return isRevised ? { kind: 'edit', fields: { seq, text, data } } : null;
+export function followUpOf({ draft: { text, data }, isRevised, isWithdrawn }, target) {
+  if (isWithdrawn) return { kind: 'delete', fields: target };
+  return isRevised ? { kind: 'edit', fields: { ...target, text, data } } : null;
+}
+
+/**
+ * By this item the server tells whether a restore has given the number of a command's target to another message.
+ * @param {ClusterClient} client
+ * @param {string} room
+ */
+export function lastSeenIn(client, room) {
+  const { seenSeq, seenAt } = client.seenIn(room);
+  return seenSeq && seenAt ? { seq: seenSeq, at: seenAt } : undefined;
 }

@@ -9,7 +9,7 @@ import { Shelf, newKey, prefixOf } from './shelf.js';
 
 /** @import { Sequenced } from '../actor-cluster-client.js' */
 /** @import { OutboxEntry, TextStorage } from '../actor-cluster-outbox.js' */
-/** @import { Command } from './commands.js' */
+/** @import { Command, Fields } from './commands.js' */
 /**
  * @typedef {object} Delivery
  * @property {string} key
@@ -167,13 +167,14 @@ export class Queue {
   /**
    * @param {Entry} entry
    * @param {Sequenced} result
+   * @param {Fields['asOf']} asOf The last item that has arrived of its room.
    */
-  confirm(entry, result) {
+  confirm(entry, result, asOf) {
     const { seq } = result;
     entry.settle?.(result);
     this.load();
     for (const watcher of this.watchers) watcher.confirmed?.(entry, seq);
-    if (!entry.command) this.#followUp(entry, seq);
+    if (!entry.command) this.#followUp(entry, seq, asOf);
     const isChosen = opensRoom(entry) && !isQuiet(entry);
     const following = isChosen ? this.waiting.filter(other => other.room === entry.room && !other.command) : [];
     for (const message of following) this.update(message, { followsJoin: true });
@@ -244,12 +245,13 @@ export class Queue {
    * Updates what depends on a message's sequence number.
    * @param {MessageEntry} message
    * @param {number} seq
+   * @param {Fields['asOf']} asOf
    */
-  #followUp(message, seq) {
+  #followUp(message, seq, asOf) {
     const { key, room, title, sender } = message;
     this.sentAs.set(key, seq);
     for (const oldest of [...this.sentAs.keys()].slice(0, -SENT_KEYS_MAX)) this.sentAs.delete(oldest);
-    const change = followUpOf(message, seq);
+    const change = followUpOf(message, { seq, asOf });
     if (change) this.add({ ...commandEntryOf(room, change), title, sender });
     // Hiding a conversation covers the user's own waiting messages, but nothing that the other user has written meanwhile.
     for (const entry of this.waiting.filter(other => other.room === room)) {

@@ -26,12 +26,12 @@ export function guarded(use, ifFailed) {
 export const defaultStorage = () => guarded(() => globalThis.window?.localStorage ?? null, null);
 
 /**
- * @param {'message' | 'draft' | 'page' | 'visits'} kind
+ * @param {'message' | 'draft' | 'page' | 'visits' | 'decisions'} kind
  * @param {(string | undefined)[]} path The user and the scope, as far as they are given.
  */
 export const prefixOf = (kind, ...path) => [`actor-cluster ${kind}`, ...path.filter(part => part !== undefined), ''].join('\n');
 
-/** `crypto.randomUUID` exists only in secure contexts, and `crypto` not in Node.js 18. A key need not be secret. */
+/** `crypto.randomUUID` exists only in secure contexts. A key need not be secret. */
 export const newKey = () => Array.from({ length: 3 }, () => Math.random().toString(36).slice(2)).join('');
 
 export class Shelf {

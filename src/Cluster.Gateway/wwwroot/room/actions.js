@@ -1,5 +1,7 @@
 // Draws the action buttons of a message. The server enforces permissions; buttons are only left out where it would reject the action.
 
+import { directRoom } from '../actor-cluster-client.js';
+import { offersOf } from '../store/client-keys.js';
 import { isolate } from '../store/signal.js';
 import { copyLink } from './dialog.js';
 import { button, element } from './dom.js';
@@ -68,7 +70,14 @@ function moreActionsOf(item, context) {
   const isPinned = () => conversation.pinned.some(pinned => pinned.seq === seq);
   const pin = () => act(() => acts.pin(seq, !isPinned()));
   const moderate = (/** @type {'remove' | 'ban'} */ action) => () => act(() => acts.do(action, { whom: user }));
-  const isRemovable = mayModerate && user !== '' && user !== me;
+  const isOfOther = user !== '' && user !== me;
+  const isRemovable = mayModerate && isOfOther;
+  const { takesReports, blocksHide } = offersOf(conversation.client);
+  const block = () => act(() => conversation.connection.store.actsIn(directRoom(user)).block(true));
+  const report = (/** @type {HTMLElement} */ node) => {
+    const frame = node.closest('.frame') ?? node; // The line may be drawn again while the module loads.
+    conversation.attempt(import('./reports/form.js').then(({ showReportForm }) => showReportForm(frame, context, user, seq)));
+  };
   const name = context.nameOf(user);
   return [
     ...addedActionsOf(item, context),
@@ -77,6 +86,8 @@ function moreActionsOf(item, context) {
     place === 'thread' && !(context.keepsThreadsApart && reply) && button(t('Show in the room'), () => context.reveal(seq)),
     link && button(t('Copy a link'), node => copyLink(node, context.words, link(conversation.room, seq))),
     (mayModerate || kind === 'direct') && button(isPinned() ? t('Unpin') : t('Pin'), pin),
+    isOfOther && takesReports && button(t('Report'), report),
+    isOfOther && blocksHide && confirmed(t('Block'), t('Block {name}?', { name }), block),
     isRemovable && confirmed(t('Remove the author'), t('Remove {name}?', { name }), moderate('remove')),
     isRemovable && confirmed(t('Ban the author'), t('Ban {name}?', { name }), moderate('ban')),
   ];

@@ -117,6 +117,14 @@ export function comingsLine(items, { nameOf, words: { tNodes, listOf } }) {
 }
 
 /**
+ * @param {Item[]} items Deleted messages that follow one another.
+ * @param {LineContext} context
+ */
+export function deletedLine(items, { words: { t } }) {
+  return element('li', { part: 'event', class: 'event' }, t('{count} messages were deleted.', { count: items.length }));
+}
+
+/**
  * @param {Item} item
  * @param {LineContext} context
  */

@@ -15,6 +15,8 @@ import { UNREAD } from './rows.js';
 const UNSCROLLED_ITEMS_MAX = 100;
 /** Hidden replies may fill the timeline's window, which would then move on and on. */
 const UNSCROLLED_WINDOW_MAX = 450;
+/** Joins share one line, so a longer run of them would push the messages out of that window. */
+const JOINS_MAX = 300;
 
 export class RoomPane {
   #options;
@@ -165,7 +167,8 @@ export class RoomPane {
     const mayLoad = state === 'connected' && list.isVisible;
     const side = hasEarlier && list.isNearStart ? 'earlier' : hasLater && list.isNearEnd ? 'later' : null;
     const isUsersTurn = pager.hasFailed || (!list.isScrollable && lines >= UNSCROLLED_ITEMS_MAX)
-      || (list.isNearStart && list.isNearEnd && items.length >= UNSCROLLED_WINDOW_MAX);
+      || (list.isNearStart && list.isNearEnd && items.length >= UNSCROLLED_WINDOW_MAX)
+      || (side === 'earlier' && items.findIndex(item => item.kind !== 'joined') > JOINS_MAX);
     if (side && mayLoad && !isUsersTurn) pager.load(side);
     this.#earlier.hidden = !side || !mayLoad || pager.isLoading;
     setText(this.#earlier, side === 'later' ? t('Load later messages') : t('Load earlier messages'));

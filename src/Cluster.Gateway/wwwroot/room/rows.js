@@ -4,7 +4,7 @@ import { isSameDay } from '../store/arrangement.js';
 import { unreadIn } from '../store/read-position.js';
 import { emojiSignal } from '../text/emoji.js';
 import { hasAtSign } from '../text/mentions.js';
-import { changes, comingsLine, dividerLine, eventLine, growLine, messageLine } from './lines.js';
+import { changes, comingsLine, deletedLine, dividerLine, eventLine, growLine, messageLine } from './lines.js';
 import { outgoingRow } from './outgoing.js';
 import { repliesLine } from './replies.js';
 
@@ -105,7 +105,7 @@ function missingTextOf(missing, { nameOf, words: { t } }) {
 const shortRow = ({ item, form, items }, context) => ({
   key: item.seq,
   inputs: [item, items.length, context.conversation.profiles.version, context.conversation.profiles.expiries, emojiSignal.version],
-  draw: () => (form === 'replies' ? repliesLine : comingsLine)(items, context),
+  draw: () => (form === 'replies' ? repliesLine : form === 'deleted' ? deletedLine : comingsLine)(items, context),
 });
 
 /**

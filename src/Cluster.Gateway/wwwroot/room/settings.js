@@ -5,7 +5,7 @@ import { keyOf, settingsOf } from '../store/settings.js';
 import { preferredLanguage } from '../text/words.js';
 
 export const ROOM_ATTRIBUTES = ['room', 'private', 'direct'];
-export const COMMON_ATTRIBUTES = ['server', 'path', 'token-url', 'user', 'markdown', 'lang'];
+export const COMMON_ATTRIBUTES = ['server', 'path', 'token-url', 'user', 'storage-scope', 'markdown', 'lang'];
 
 /**
  * @param {Element} element
@@ -22,8 +22,8 @@ export function roomOf(element) {
  * @param {import('../actor-cluster-outbox.js').TextStorage | null} storage
  */
 export function storeSettingsOf(element, storage) {
-  const [server, path, tokenUrl, user] = ['server', 'path', 'token-url', 'user'].map(name => element.getAttribute(name));
-  return settingsOf({ server, path, tokenUrl, user, storage });
+  const [server, path, tokenUrl, user, storageScope] = COMMON_ATTRIBUTES.map(name => element.getAttribute(name));
+  return settingsOf({ server, path, tokenUrl, user, storage, storageScope });
 }
 
 /**

@@ -2,7 +2,7 @@
 // An act that cannot be queued throws.
 
 import { ClusterClientError } from '../actor-cluster-client.js';
-import { changesMembership, isMessage, isQuiet, opensRoom } from '../outbox/commands.js';
+import { changesMembership, isMessage, isQuiet, lastSeenIn, opensRoom } from '../outbox/commands.js';
 import { needsUpload, outcomeOf } from '../outbox/queue.js';
 import { HISTORY_ITEMS } from './streams.js';
 
@@ -128,8 +128,12 @@ export class Acts {
   /** @param {Pick<Fields, 'show' | 'text' | 'keepShow'>} fields It concerns no room. */
   status(fields) { return this.#queue('status', fields); }
 
-  /** @param {boolean} isOn */
-  block(isOn) { return this.#queue('block', { off: !isOn || undefined }); }
+  /** @param {boolean} isOn A block also marks the conversation as read, and comes first, so that the other user gets no receipt. */
+  block(isOn) {
+    const outcome = this.#queue('block', { off: !isOn || undefined });
+    if (isOn && this.#store.connection.list.all.get(this.#room)?.counts.unread) this.readAll();
+    return outcome;
+  }
 
   /**
    * The user retries in the room as it is now, which may be another one of the same name.
@@ -171,9 +175,7 @@ export class Acts {
   /** @param {number} [seq] Returns an item that a rollback loses if it loses that message: the message, or the stream's last. */
   #asOf(seq) {
     const message = seq ? this.#conversations.map(conversation => conversation.find(seq)).find(Boolean) : undefined;
-    const { seenSeq, seenAt } = this.#store.connection.client.seenIn(this.#room);
-    if (message) return { seq: message.seq, at: message.at };
-    return seenSeq && seenAt ? { seq: seenSeq, at: seenAt } : undefined;
+    return message ? { seq: message.seq, at: message.at } : lastSeenIn(this.#store.connection.client, this.#room);
   }
 
   /** @param {number | string} id */

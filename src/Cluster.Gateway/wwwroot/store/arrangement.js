@@ -5,7 +5,7 @@
 /**
  * @typedef {object} Arranged
  * @property {Item} item The last of the line's items.
- * @property {'whole' | 'replies' | 'comings'} form In full; replies in short; or joins and leaves.
+ * @property {'whole' | 'replies' | 'comings' | 'deleted'} form In full; replies in short; joins and leaves; or deleted messages.
  * @property {Item[]} items
  */
 /**
@@ -20,6 +20,8 @@
 
 /** A thread's own mark is in sight while fewer whole lines than these follow its first message. */
 export const NEAR = 3;
+/** With more in one line, a timeline that is full of them could not be scrolled. */
+const DELETED_MAX = 20;
 
 /** @param {Item} item An assistant answers where it was asked. */
 export const isAnswerInRoom = ({ stream, reply, answers }) => Boolean(stream && reply && answers === reply);
@@ -66,8 +68,8 @@ export function arrange(items, rules) {
  * @param {Item} next
  * @param {Rules} rules
  */
-const mayShareLine = ({ form, item }, next, { mentionsMe }) =>
-  form !== 'whole' && item.reply === next.reply && isSameDay(item, next) && !mentionsMe(item) && !mentionsMe(next);
+const mayShareLine = ({ form, item, items }, next, { mentionsMe }) => (form !== 'deleted' || items.length < DELETED_MAX)
+  && form !== 'whole' && item.reply === next.reply && isSameDay(item, next) && !mentionsMe(item) && !mentionsMe(next);
 
 /**
  * A reply leaves the room only if its thread can be opened from there.
@@ -79,6 +81,7 @@ const mayShareLine = ({ form, item }, next, { mentionsMe }) =>
 function formOf(item, { threads, me, mentionsMe, collapsesComings, isDirect }, hidden) {
   const { kind, seq, user, reply } = item;
   if (kind === 'joined' || kind === 'left') return collapsesComings ? 'comings' : 'whole';
+  if (item.deleted && !reply && collapsesComings && !threads?.get(seq)?.replies.size) return 'deleted';
   const thread = reply ? threads?.get(reply) : null;
   if (!threads || isDirect || !reply || thread === null || hidden.has(reply) || item.inRoom || isAnswerInRoom(item)) return 'whole';
   if (item.deleted || user === me) return 'hidden';

@@ -30,7 +30,8 @@ export function onReply(client, handler) { Object(client)[ON_REPLY] = handler; }
 /**
  * What the server accepts and offers. A node before 0.5.0 says none of it.
  * @param {ClusterClient} client
- * @returns {{fileBytes?: number, thumbnailBytes?: number, replyNotices?: boolean, deletesRooms?: boolean}}
+ * @returns {{fileBytes?: number, thumbnailBytes?: number, replyNotices?: boolean, deletesRooms?: boolean, takesReports?: boolean,
+ *   blocksHide?: boolean}}
  */
 export const offersOf = client => Object(client)[LIMITS] ?? {};
 

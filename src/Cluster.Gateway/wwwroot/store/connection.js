@@ -1,7 +1,7 @@
 // One client of a store, and all that the server has said through it. It alone sets the client's handlers.
 
 import { ClusterClient, addressOf } from '../actor-cluster-client.js';
-import { onReply } from './client-keys.js';
+import { offersOf, onReply } from './client-keys.js';
 import { Conversations } from './conversations.js';
 import { choiceOf } from './overlay.js';
 import { OwnMentions } from './own-mentions.js';
@@ -69,6 +69,8 @@ export class Connection {
   /** A page that shows only single rooms reads the list only to learn of those that it cannot read yet. */
   get needsList() { return this.store.list !== null || this.conversations.shown.some(({ membership }) => !membership.isStreamed); }
 
+  get #needsBlocked() { return this.store.list || offersOf(this.client).blocksHide; }
+
   /**
    * A timer that ends with the connection. Returns a function that cancels it.
    * @param {number} ms
@@ -99,7 +101,7 @@ export class Connection {
       this.#isCatchUpDue = false;
       this.profiles.expire();
       for (const conversation of this.conversations.shown) if (conversation.isStarted) conversation.receipts.reload();
-      this.#catchingUp = Promise.all([this.presence.refresh(true), this.store.list && this.list.readBlocked()]);
+      this.#catchingUp = Promise.all([this.presence.refresh(true), this.#needsBlocked && this.list.readBlocked()]);
     }
     await Promise.all([this.#catchingUp, this.list.current()]);
   }
@@ -131,14 +133,15 @@ export class Connection {
       onRewound: (room, after) => streams.jumped(room, after),
       onRoomEnded: (room, code, message) => streams.ended(room, { code, message }),
       onGrowth: room => conversations.of(room).forEach(conversation => conversation.changed()),
-      onTyping: (room, user) => user !== store.user && conversations.of(room).forEach(conversation => conversation.typing.show(user)),
+      onTyping: (room, user) => user !== store.user && !list.hides(room, user)
+        && conversations.of(room).forEach(conversation => conversation.typing.show(user)),
       onReceipt: receipt => conversations.of(receipt.room).forEach(conversation => conversation.receipts.learn(receipt)),
       onPeople: people => this.presence.take(people),
       onProfiles: users => this.profiles.expire(users),
       onConnection: change => this.#changed(change),
       onRooms: () => {
         if (this.needsList) list.refresh();
-        if (store.list) list.readBlocked();
+        if (this.#needsBlocked) list.readBlocked();
       },
       onRead: position => {
         const room = list.all.get(position.room);
@@ -167,6 +170,7 @@ export class Connection {
     const { client, store, conversations } = this;
     this.state = 'connected';
     store.identify(client.user ?? '');
+    if (client.failOvers === 0 && !store.list && this.#needsBlocked) this.list.readBlocked();
     this.streams.update();
     conversations.updateFocus(true);
     if (client.failOvers === 0) return;

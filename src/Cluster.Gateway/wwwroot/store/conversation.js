@@ -70,7 +70,7 @@ export class Conversation {
     this.isChatRoom = kind !== 'conference';
     this.acts = store.actsIn(room);
     const pages = kind === 'direct' ? DIRECT_PAGES : this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
-    this.pager = new Pager(client, room, { ...pages, attempt: query => this.attempt(query), changed });
+    this.pager = new Pager(client, room, { ...pages, hides: user => this.hides(user), attempt: query => this.attempt(query), changed });
     this.pager.restart(membership.cursor, false);
     this.receipts = new Receipts(client, room, changed);
     this.typing = new Typing(() => client.typing(room), changed);
@@ -109,8 +109,13 @@ export class Conversation {
 
   changed() { this.lease?.signal.raise(); }
 
-  /** @param {Item[]} items Returns them with the user's waiting commands. */
-  shown(items) {
+  /** @param {string} user */
+  hides(user) { return this.connection.list.hides(this.room, user); }
+
+  /** @param {Item[]} confirmed Returns them with the user's waiting commands, and without the messages that a block hides. */
+  shown(confirmed) {
+    const visible = confirmed.filter(item => item.kind !== 'message' || !this.hides(item.user));
+    const items = visible.length === confirmed.length ? confirmed : visible;
     const all = this.#commands;
     const targets = new Set(all.filter(({ kind }) => kind !== 'read').map(({ fields }) => fields.seq));
     return targets.size === 0 ? items : items.map(item => {

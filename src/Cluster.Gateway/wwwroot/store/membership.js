@@ -175,6 +175,9 @@ export class Membership {
     else if (item.reply && seq > this.position && this.#threads.mayHave(item.reply)) this.counts.doubt(seq);
   }
 
+  /** Only the list knows the message before a deleted one. */
+  doubtLast() { if (this.last?.deleted) this.#gapTo = this.cursor; }
+
   /** @param {number} after The stream begins or continues after this item. */
   skip(after) {
     if (after > this.head) this.#gapTo = after;

@@ -7,6 +7,7 @@ import { Timeline } from './timeline.js';
 /**
  * @typedef {object} PagerOptions
  * @property {string[]} kinds The kinds of items that are shown.
+ * @property {(user: string) => unknown} [hides]
  * @property {number} pageSize
  * @property {(query: Promise<unknown>) => Promise<boolean>} attempt Reports a failure, and resolves to whether there was none.
  * @property {() => void} changed
@@ -54,7 +55,7 @@ export class Pager {
    */
   restart(after, bringsHistory) {
     this.head = after;
-    this.timeline = bringsHistory ? new Timeline(after, after, this.#options.kinds) : null;
+    this.timeline = bringsHistory ? new Timeline(after, after, this.#options.kinds, this.#options.hides) : null;
     this.target = null;
     this.hasFailed = false;
   }
@@ -64,7 +65,7 @@ export class Pager {
     const first = Math.min(target.seq, this.head + 1);
     this.target = target;
     if (!this.timeline?.covers(first)) {
-      this.timeline = new Timeline(first - 1, this.head, this.#options.kinds);
+      this.timeline = new Timeline(first - 1, this.head, this.#options.kinds, this.#options.hides);
       this.load('earlier', 'later');
     }
     this.#options.changed();

@@ -84,6 +84,15 @@ export class RoomList {
     return kind ? !fields?.off : this.#blocked.has(user);
   }
 
+  /**
+   * Whether a block hides what a user writes in a room. The server counts by the same rule.
+   * @param {string} key
+   * @param {string} user
+   */
+  hides(key, user) {
+    return this.#blocked.has(user) && offersOf(this.#connection.client).blocksHide && ['room', 'private'].includes(addressOf(key).kind);
+  }
+
   /** @param {Item} item */
   mentionsMe = ({ user, text, at }) => {
     const { store, profiles } = this.#connection;
@@ -104,8 +113,7 @@ export class RoomList {
 
   async readBlocked() {
     try {
-      this.#blocked = new Set((await this.#connection.client.blocked()).users);
-      this.#connection.store.listSignal.raise();
+      this.#setBlocked((await this.#connection.client.blocked()).users);
     } catch (error) {
       this.#connection.warn('The blocked users could not be read.', error);
     }
@@ -115,10 +123,7 @@ export class RoomList {
    * @param {string} user
    * @param {boolean} isBlocked
    */
-  block(user, isBlocked) {
-    if (isBlocked) this.#blocked.add(user);
-    else this.#blocked.delete(user);
-  }
+  block(user, isBlocked) { this.#setBlocked([...[...this.#blocked].filter(other => other !== user), ...isBlocked ? [user] : []]); }
 
   /**
    * A command of this connection has changed a room's entry. A query that is on its way may not show that.
@@ -165,6 +170,20 @@ export class RoomList {
     if (room.isMember && !room.isCurrent) this.#recountLater();
     this.#connection.store.listSignal.raise();
     for (const conversation of this.#connection.conversations.of(room.key)) conversation.update();
+  }
+
+  /** @param {string[]} users */
+  #setBlocked(users) {
+    const { store, conversations } = this.#connection;
+    const changes = [...this.#blocked, ...users].filter(user => this.#blocked.has(user) !== users.includes(user));
+    const isConcerned = (/** @type {import('./conversation.js').Conversation} */ one) => changes.some(user => one.hides(user));
+    const concerned = conversations.all.filter(isConcerned);
+    this.#blocked = new Set(users);
+    store.listSignal.raise();
+    for (const conversation of new Set([...concerned, ...conversations.all.filter(isConcerned)])) {
+      conversation.restart(conversation.membership.cursor, false);
+      conversation.update();
+    }
   }
 
   async #read() {

@@ -21,12 +21,12 @@ import { defaultStorage } from '../outbox/shelf.js';
  * @param {StoreOptions} options
  * @returns {Settings}
  */
-export function settingsOf({ server, path, user, tokenUrl, storage = defaultStorage(), WebSocket }) {
+export function settingsOf({ server, path, user, tokenUrl, storage = defaultStorage(), storageScope, WebSocket }) {
   const given = [server ?? []].flat().flatMap(text => `${text}`.split(/\s+/)).filter(Boolean);
   if (given.length === 0 && !globalThis.location) throw new TypeError('There is no page here; give the option server.');
   const servers = given.length > 0 ? given : [path ? location.origin : applicationUrl()];
   const hosts = servers.map(host => (host.startsWith('/') ? new URL(host, location.href).href : host));
-  const scope = [...hosts.toSorted(), path || '/ws'].join(' ');
+  const scope = storageScope || [...hosts.toSorted(), path || '/ws'].join(' ');
   return { hosts, path: path || '/ws', user: user || null, tokenUrl: tokenUrl || null, storage, scope, newestMax: 200, WebSocket };
 }
 

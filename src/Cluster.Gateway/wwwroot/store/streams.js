@@ -85,11 +85,15 @@ export class Streams {
     const { list, store, conversations, unconfirmed } = this.#connection;
     const room = list.all.get(key);
     if (!room?.isStreamed) return;
+    const isHidden = (/** @type {Item} */ item) => item.kind === 'message' && list.hides(key, item.user);
     for (const item of items) {
-      room.take(item, store.user, list.mentionsMe, offersOf(this.#connection.client).replyNotices);
+      // A hidden message moves the stream's cursor, but neither the counts nor the last message.
+      const counted = isHidden(item) ? /** @type {Item} */ ({ ...item, kind: 'data' }) : item;
+      room.take(counted, store.user, list.mentionsMe, offersOf(this.#connection.client).replyNotices);
       unconfirmed.take(key, item);
     }
-    const news = items.filter(item => item.seq > room.liveFrom);
+    if (offersOf(this.#connection.client).takesReports) room.doubtLast();
+    const news = items.filter(item => item.seq > room.liveFrom && !isHidden(item));
     for (const conversation of conversations.of(key)) conversation.take(items, news);
     if (news.some(({ kind, user }) => kind === 'blocked' && user === store.user)) list.readBlocked();
     list.changed(room);

@@ -41,7 +41,7 @@ export class Threads {
   take(item) {
     if (item.kind === 'erased') this.clear();
     if (item.kind === 'deleted') for (const thread of this.#fetched.values()) thread?.replies.delete(item.of ?? 0);
-    if (item.reply) add(this.#fetched.get(item.reply), item, this.#conversation.me);
+    if (item.reply && !this.#conversation.hides(item.user)) add(this.#fetched.get(item.reply), item, this.#conversation.me);
     if (this.#meanwhile && this.#meanwhile.push(item) > KEPT_MAX) this.#meanwhile = null;
   }
 
@@ -108,7 +108,9 @@ export class Threads {
       this.#meanwhile = null;
       for (const seq of seqs) keep(this.#fetched, seq, null);
       for (const { seq, user, writers, partial } of threads) {
-        const replies = new Map(writers.flatMap(writer => writer.seqs.map(reply => [reply, writer.user])));
+        if (conversation.hides(user)) continue;
+        const replies = new Map(writers.filter(writer => !conversation.hides(writer.user))
+          .flatMap(writer => writer.seqs.map(reply => [reply, writer.user])));
         const firstOwn = writers.find(writer => writer.user === me)?.first ?? Infinity;
         this.#fetched.set(seq, { user, replies, firstOwn, isPartial: partial === true });
       }

@@ -20,13 +20,16 @@ export class Timeline {
    * @param {number} after The window starts empty after this sequence number.
    * @param {number} head The newest sequence number of the stream.
    * @param {string[]} kinds The kinds of items that the window keeps.
+   * @param {(user: string) => unknown} [hides] Whose messages it does not keep. A flood of them would otherwise fill it.
    */
-  constructor(after, head, kinds) {
+  constructor(after, head, kinds, hides) {
     /** The first and the last sequence number that the window covers. */
     this.from = after + 1;
     this.to = after;
     this.head = head;
-    this.#isShown = (/** @type {Item} */ item) => kinds.includes(item.kind);
+    // A pin without a user is an imported one, whose time is not known.
+    this.#isShown = (/** @type {Item} */ item) => kinds.includes(item.kind) && (item.kind !== 'pinned' || item.user !== '')
+      && !(item.kind === 'message' && hides?.(item.user));
   }
 
   get hasEarlier() { return this.from > 1; }

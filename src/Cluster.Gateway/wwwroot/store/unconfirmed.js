@@ -50,7 +50,7 @@ export class Unconfirmed {
   commandsOf(room) {
     return this.#of(room).filter(entry => !entry.rejection).flatMap(entry => {
       const seq = this.#echoed.get(entry);
-      return entry.command ?? (seq ? followUpOf(entry, seq) : null) ?? [];
+      return entry.command ?? (seq ? followUpOf(entry, { seq }) : null) ?? [];
     });
   }
 

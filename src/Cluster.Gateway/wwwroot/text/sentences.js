@@ -17,7 +17,7 @@ export function sentenceOf({ kind, user, act, whom, text, off, joined, left }, v
     case 'erased': return tNodes('A member’s account and messages were deleted', {});
     case 'invite': return tNodes('{user} invited {whom}', values);
     case 'remove': return whom === user ? tNodes('{user} declined the invitation', values) : tNodes('{user} removed {whom}', values);
-    case 'ban': return tNodes('{user} banned {whom}', values);
+    case 'ban': return user ? tNodes('{user} banned {whom}', values) : tNodes('{whom} was banned', values);
     case 'forgive': return tNodes('{user} lifted the ban on {whom}', values);
     case 'owner': return tNodes('{user} made {whom} an owner', values);
     case 'moderator': return tNodes('{user} made {whom} a moderator', values);

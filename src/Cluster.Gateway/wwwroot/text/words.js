@@ -60,11 +60,18 @@ export function addTexts(language, texts) {
 }
 
 /**
+ * Adds the texts of a part that is loaded later. Those that the application has given stay.
+ * @param {string} tag
+ * @param {Record<string, Translation>} texts
+ */
+export function addDefaultTexts(tag, texts) { catalogs.set(tag, new Map([...Object.entries(texts), ...catalogs.get(tag) ?? []])); }
+
+/**
  * @param {string} text
  * @param {Translation} translation
  */
 function faultOf(text, translation) {
-  if (!Object.hasOwn(de, text) && !text.startsWith('error ')) return 'there is no such English text.';
+  if (!Object.hasOwn(de, text) && !/^(error|reports:) /.test(text)) return 'there is no such English text.';
   const forms = typeof translation === 'string' ? [translation] : [translation?.other, ...Object.values(translation ?? {})];
   if (forms.some(form => typeof form !== 'string' || form === '')) return "give a text, or plural forms that include 'other'.";
   const unknown = forms.flatMap(valuesIn).find(value => !valuesIn(text).includes(value));

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Text.RegularExpressions;
 using Npgsql;
 
@@ -37,6 +38,14 @@ internal static partial class PostgresConnectionString
         ["currentSchema"] = "Search Path",
     };
 
+    /// <summary>Keywords that Npgsql 10 accepted and Npgsql 11 rejects. They have no effect on a node.</summary>
+    private static readonly string[] s_retiredKeywords =
+    [
+        "Multiplexing",
+        "Write Coalescing Buffer Threshold Bytes",
+        "WriteCoalescingBufferThresholdBytes",
+    ];
+
     public static bool IsUrl(string text) => Scheme().IsMatch(text);
 
     /// <exception cref="FormatException">The text is invalid; the message says why.</exception>
@@ -51,7 +60,7 @@ internal static partial class PostgresConnectionString
             var builder =
                 IsUrl(text) ? FromPairs([.. PairsOfUrl(text)])
                 : IsKeywordFormat(text) ? FromPairs([.. PairsOfKeywords(text)])
-                : new NpgsqlConnectionStringBuilder(text);
+                : new NpgsqlConnectionStringBuilder(WithoutRetiredKeywords(text));
             if (string.IsNullOrEmpty(builder.Host))
                 throw new FormatException("it has no Host");
             var namesRoot = !string.IsNullOrEmpty(builder.RootCertificate);
@@ -77,6 +86,12 @@ internal static partial class PostgresConnectionString
                     : "it has an unknown keyword, or a value with ';' that is not in quotes"
             );
         }
+    }
+
+    private static string WithoutRetiredKeywords(string text)
+    {
+        var settings = new DbConnectionStringBuilder { ConnectionString = text };
+        return s_retiredKeywords.Count(settings.Remove) > 0 ? settings.ConnectionString : text;
     }
 
     private static string[] Hosts(NpgsqlConnectionStringBuilder builder) =>

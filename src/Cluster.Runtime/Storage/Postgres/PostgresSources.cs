@@ -155,7 +155,6 @@ internal sealed class PostgresSources(
         settings.Username = user;
         if (kind != SessionKind.Application)
             settings.Enlist = false; // The node never takes part in a TransactionScope of its caller.
-        settings.Multiplexing = false; // Each connection has settings of its own.
         if (s_lacksKerberos && !settings.ShouldSerialize("GSS Encryption Mode"))
             settings.GssEncryptionMode = GssEncryptionMode.Disable;
 

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Users;
@@ -52,8 +53,15 @@ internal sealed class AccountDirectory(
         var accounts = await ReadProfilesAsync(
             new(sql.Among("a.name", "ids"), ("ids", sql.List(ids))) { IsLookup = true }
         );
-        var others = ids.Where(id => AcceptsAnyName(caller) || (options.Proxy.Header.Length > 0 && id.StartsWith('@')));
-        return [.. accounts.UnionBy(others.Select(id => new UserProfile(id, id)), profile => profile.Id)];
+        var others = ids.Except(accounts.Select(profile => profile.Id))
+            .Where(id => AcceptsAnyName(caller) || (options.Proxy.Header.Length > 0 && id.StartsWith('@')))
+            .ToList();
+        if (others.Count == 0)
+            return accounts;
+
+        // An imported author has a name, but no account.
+        var names = (await new DisplayNames(store.Address, store.Reader).ReadAsync(others)).ToDictionary();
+        return [.. accounts, .. others.Select(id => new UserProfile(id, names.GetValueOrDefault(id, id)))];
     }
 
     public async ValueTask<IReadOnlyList<UserProfile>> SearchAsync(

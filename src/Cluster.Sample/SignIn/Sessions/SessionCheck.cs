@@ -43,6 +43,10 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
         return Rejection.Unavailable.SendAsync(context);
     }
 
+    /// <summary>A user whom a proxy has signed in has no session here.</summary>
+    public async Task<bool> IsValidAsync(ClaimsPrincipal user) =>
+        GetSessionId(user) is not { } id || (await sessions.ReadAsync([id])).GetValueOrDefault(id);
+
     public async Task ValidateAsync(CookieValidatePrincipalContext context)
     {
         var user = context.Principal!;

@@ -1,6 +1,7 @@
 // The page of the user's own account: display name, password and sessions.
 
 import { confirmSignOut, forgetDrafts } from '../chat-writer.js';
+import { disablePush } from '../push.js';
 import { locale, t } from '../language.js';
 import { $, attempt, button, notice } from '../page.js';
 import { element } from '../room/dom.js';
@@ -56,6 +57,7 @@ onUse('sign-out', async () => {
   if (!await confirmSignOut(user)) return;
   await ask('sign-out', {});
   forgetDrafts(user);
+  await disablePush();
   location.assign('sign-in.html');
 });
 

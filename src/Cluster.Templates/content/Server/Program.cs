@@ -1,6 +1,7 @@
 using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.Users;
+using ActorCluster.WebPush;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Server;
@@ -32,6 +33,7 @@ return await ClusterHost.RunAsync(args, args =>
         gateway.DisplayNameClaim = ""; // Names come from People, because a cookie may hold an outdated one.
         gateway.ListsPublicRooms = true;
     });
+    builder.Services.AddClusterWebPush(push => push.ShowsText = true); // Notifies users whose page is closed.
     builder.Services.AddAkka("chat", akka =>
         akka.WithClusterReplica(builder.Configuration)
             .AddHocon("akka.scheduler.tick-duration = 100ms", HoconAddMode.Prepend) // Remove it for finer timers.

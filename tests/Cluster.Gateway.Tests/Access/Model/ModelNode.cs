@@ -129,6 +129,7 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
                     options.Node.Clients = clients;
                     options.Node.Clock = Clock;
                     options.Inbox.Receipts = options.Inbox.ClientsDeleteRooms = options.Inbox.ReplyNotices = true;
+                    options.Inbox.Reports = options.Inbox.BlocksHide = true;
                     options.Inbox.NoticeDelay = TimeSpan.FromSeconds(5);
                     options.Retention.JournalAge = Retention;
                     options.Limits.AskTimeout = ModelRun.Patience;

@@ -34,6 +34,7 @@ internal sealed class Sequence
             .. queries.All,
             .. userData.All,
             .. new InboxSteps(Scene, _rooms).All,
+            .. new ReportSteps(Scene).All,
         ];
         all = all.Concat(new DraftSteps(Scene).All).Concat(new EntitySteps(Scene).All);
         if (HasPolicy)

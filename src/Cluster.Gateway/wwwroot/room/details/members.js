@@ -1,11 +1,13 @@
 // The members and the invited users of a room, with their availability and what a moderator can do with them.
 
 import { directRoom } from '../../actor-cluster-client.js';
+import { offersOf } from '../../store/client-keys.js';
 import { ROLES } from '../../store/roles.js';
 import { ask } from '../dialog.js';
 import { button, element, isolated, setText } from '../dom.js';
 import { Emblem, icon } from '../icons.js';
 import { presenceOf } from '../presence.js';
+import { showReportForm } from '../reports/form.js';
 
 /** @import { Conversation } from '../../store/conversation.js' */
 /** @import { ViewContext } from '../lines.js' */
@@ -97,16 +99,20 @@ class MemberLine {
    * @param {ViewContext} context
    */
   fill({ user, role, name }, ownRole, context) {
-    const { conversation: { connection: { store }, profiles, me }, words } = context;
+    const { conversation: { connection: { store, list }, client, profiles, me }, words } = context;
     const { t } = words;
     const presence = presenceOf(store, user, words);
     /** @type {Record<string, string>} */
     const roles = { '': t('invited'), guest: t('guest'), moderator: t('moderator'), owner: t('owner') };
     setText(this.#name, name);
-    setText(this.#note, [profiles.cached(user).bot && t('Bot'), roles[role], presence.words].filter(Boolean).join(', '));
+    const isBlocked = list.isBlocked(user);
+    const notes = [profiles.cached(user).bot && t('Bot'), roles[role], isBlocked && t('blocked'), presence.words];
+    setText(this.#note, notes.filter(Boolean).join(', '));
     this.person.title = user === me ? t('You') : t('Talk to {name}', { name });
     this.#emblem.draw(directRoom(user), name, profiles, presence.show);
-    const acts = user === me ? [] : actsOn(role, ownRole);
+    const { takesReports, blocksHide } = offersOf(client);
+    const own = [...role && takesReports ? ['report'] : [], ...blocksHide ? [isBlocked ? 'unblock' : 'block'] : []];
+    const acts = user === me ? [] : [...own, ...actsOn(role, ownRole)];
     if (this.#acts === `${acts} ${name}`) return; // The user may be about to press one.
     this.#acts = `${acts} ${name}`;
     this.node.querySelector('details')?.remove();
@@ -131,16 +137,21 @@ function actsOn(role, ownRole) {
  * @param {string[]} acts
  * @param {ViewContext} context
  */
-function menuOf(whom, name, acts, { conversation, act, words }) {
+function menuOf(whom, name, acts, context) {
+  const { conversation, act, words } = context;
   const { t } = words;
   /** @type {Record<string, string[]>} */
   const texts = {
     moderator: [t('Make moderator')], owner: [t('Make owner')], member: [t('Make plain member')], guest: [t('Make guest')],
     remove: [t('Remove'), t('Remove {name}?', { name })], ban: [t('Ban'), t('Ban {name}?', { name })],
+    report: [t('Report')], block: [t('Block'), t('Block {name}?', { name })], unblock: [t('Unblock')],
   };
   const opener = element('summary', { class: 'tool', 'aria-label': t('What to do with {name}', { name }) }, icon('ellipsis'));
   return element('details', {}, opener, ...acts.map(action => button(texts[action][0], async node => {
     const [label, question] = texts[action];
-    if (!question || await ask(node, words, question, label) === 'yes') act(() => conversation.acts.do(action, { whom }));
+    if (question && await ask(node, words, question, label) !== 'yes') return;
+    if (action === 'report') showReportForm(node, context, whom);
+    else if (action.endsWith('block')) act(() => conversation.connection.store.actsIn(directRoom(whom)).block(action === 'block'));
+    else act(() => conversation.acts.do(action, { whom }));
   })));
 }

@@ -14,6 +14,7 @@ import { isUnique } from '../suggestions.js';
  * @property {() => boolean} focusList
  * @property {(key: string) => unknown} open
  * @property {(title: string) => unknown} create Makes a private room.
+ * @property {string} [prefix] Begins the names of new public rooms, which then get what was typed as their title.
  * @property {() => () => boolean} beginChoice Its result tells whether the user still waits for the room.
  * @property {(error: unknown) => void} failed
  */
@@ -35,6 +36,7 @@ export class Finder {
   #buttons;
   #new;
   #timer = 0;
+  #isListing = true;
 
   /**
    * @param {import('../../store/store.js').Store} store
@@ -156,7 +158,8 @@ export class Finder {
     for (let page = 0, behind = ''; page < pages && (page === 0 || behind !== ''); page++) {
       const answer = await this.#client.directory(text, { behind, limit: 100 }).catch(error => {
         if (error.code !== 'NotAllowed') throw error;
-        return { rooms: [], behind: '' }; // The server does not list its rooms.
+        this.#isListing = false;
+        return { rooms: [], behind: '' };
       });
       found.push(...answer.rooms);
       behind = answer.behind;
@@ -224,13 +227,18 @@ export class Finder {
       return this.#listener.create(name);
     }
     const holds = this.#listener.beginChoice();
-    const key = way === 'direct' ? directRoom(await this.#userOf(name) ?? name) : await this.#spellingOf(name);
+    const key = way === 'direct' ? directRoom(await this.#userOf(name) ?? name) : await this.#publicRoom(name);
     return holds() ? this.#open(key) : undefined;
   }
 
-  /** @param {string} name Returns that of an existing public room, if one differs only in case, width or accents. */
-  async #spellingOf(name) {
-    const rooms = (await this.#roomsLike(name.slice(0, TEXT_MAX).toWellFormed(), PAGES_MAX)).map(({ room }) => room);
-    return rooms.includes(name) ? name : rooms.find(room => folded(room) === folded(name)) ?? name;
+  /** @param {string} text Returns an existing public room, if its name differs only in case, width or accents; or else a new one. */
+  async #publicRoom(text) {
+    const { prefix = '' } = this.#listener;
+    const title = text.startsWith(prefix) ? text.slice(prefix.length) : text;
+    const name = prefix + title;
+    const rooms = (await this.#roomsLike(title.slice(0, TEXT_MAX).toWellFormed(), PAGES_MAX)).map(({ room }) => room);
+    const existing = rooms.includes(name) ? name : rooms.find(room => folded(room) === folded(name));
+    if (prefix && !existing && this.#isListing) this.#store.actsIn(name).create({ title });
+    return existing ?? name;
   }
 }

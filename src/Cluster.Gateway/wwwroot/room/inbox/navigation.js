@@ -2,13 +2,13 @@
 
 import { addressOf } from '../../actor-cluster-client.js';
 import { createRoom } from '../../store/api/store.js';
+import { offersOf } from '../../store/client-keys.js';
 import { failureOf } from '../../store/failures.js';
 import { placeOf, showAddress } from '../address.js';
 import { ask, showDialog } from '../dialog.js';
 import { element } from '../dom.js';
 import { partnersIn } from './entries.js';
 import { invitationTo } from './invitation.js';
-import { Notifications, notificationsButton } from './notifications.js';
 
 /**
  * @typedef {object} NavigationOptions
@@ -17,6 +17,7 @@ import { Notifications, notificationsButton } from './notifications.js';
  * @property {boolean} hasToolbar
  * @property {boolean} hasLinks
  * @property {boolean} hasNotifications
+ * @property {string} prefix Begins the names of new rooms.
  * @property {() => string | null} selected
  * @property {(room: string | null, seq?: number) => void} select Shows a room, which the user has agreed to be in.
  */
@@ -27,7 +28,11 @@ export class Navigation {
   #options;
   /** @type {import('./toolbar.js').Toolbar | undefined} */
   #toolbar;
+  /** @type {import('./notifications.js').Notifications | undefined} */
   #notifications;
+  /** What was unread then is no news. @type {import('../../actor-cluster-client.js').OwnRoom[] | undefined} */
+  #firstList;
+  #hasReports = false;
   #closing = new AbortController();
   #choices = 0;
   /**
@@ -43,13 +48,11 @@ export class Navigation {
    * @param {NavigationOptions} options
    */
   constructor(store, panel, options) {
-    const { words, hasMarkdown, hasToolbar, hasLinks, hasNotifications } = this.#options = options;
-    const open = (/** @type {string} */ room, seq = 0) => this.open(room, seq);
+    const { hasToolbar, hasLinks, hasNotifications } = this.#options = options;
     this.#store = store;
     this.#panel = panel;
-    this.#notifications = hasNotifications ? new Notifications(store, { words, hasMarkdown, open }) : null;
     if (hasToolbar) this.#addToolbar().catch(error => this.#report(error));
-    if (hasNotifications) panel.list.node.after(notificationsButton(words));
+    if (hasNotifications) this.#addNotifications().catch(error => this.#report(error));
     if (hasLinks) addEventListener('hashchange', () => this.#addressed !== undefined && this.#follow(), this.#closing);
   }
 
@@ -65,7 +68,9 @@ export class Navigation {
     const { hasToolbar, hasLinks, selected } = this.#options;
     if (!this.#store.connection.list.isLoaded) return;
     if (hasToolbar) this.#store.watch(this, partnersIn(entries));
+    this.#firstList ??= entries;
     this.#notifications?.update(entries);
+    if (!this.#hasReports && offersOf(this.#store.connection.client).takesReports) this.#addReports().catch(error => this.#report(error));
     if (!hasLinks || this.#isFollowing) return;
     if (this.#addressed === undefined && placeOf(location.hash, this.#store.user)) this.#follow();
     else if (this.#addressed !== selected()) {
@@ -96,17 +101,34 @@ export class Navigation {
     select(room, seq);
   }
 
-  /** Only a page that has a toolbar loads its code. */
+  // Only a page that has one of the following parts loads its code.
+
+  async #addNotifications() {
+    const { Notifications, notificationsButton } = await import('./notifications.js');
+    const { words, hasMarkdown } = this.#options;
+    if (this.#closing.signal.aborted) return;
+    this.#notifications = new Notifications(this.#store, { words, hasMarkdown, open: (room, seq) => this.open(room, seq) });
+    this.#panel.list.node.after(notificationsButton(words));
+    if (this.#firstList) for (const entries of [this.#firstList, this.#store.connection.list.entries]) this.#notifications.update(entries);
+  }
+
+  async #addReports() {
+    this.#hasReports = true;
+    const { addReportsBar } = await import('../reports/bar.js');
+    addReportsBar(this.#panel.list.node, this.#store, this.#options.words, (room, seq) => this.open(room, seq), this.#closing.signal);
+  }
+
   async #addToolbar() {
     const place = element('div', { class: 'toolbar' });
     this.#panel.node.prepend(place);
     const { Toolbar } = await import('./toolbar.js');
-    const { words, selected, select } = this.#options;
+    const { words, selected, select, prefix } = this.#options;
     if (this.#closing.signal.aborted) return;
     this.#toolbar = new Toolbar(this.#store, words, this.#panel.list, {
       open: (room, seq) => this.open(room, seq),
       current: selected,
-      create: title => this.#attempt(() => select(createRoom(this.#store, { title, sharedHistory: true }))),
+      prefix,
+      create: title => this.#attempt(() => select(createRoom(this.#store, { title, prefix, sharedHistory: true }))),
       failed: error => this.#report(error),
       beginChoice: () => {
         const turn = ++this.#choices;

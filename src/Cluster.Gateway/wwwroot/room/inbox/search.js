@@ -157,8 +157,9 @@ export class Search {
    * @param {SearchPage} page
    * @param {boolean} continues
    */
-  #add(query, { found, before, partial }, continues) {
+  #add(query, { found: all, before, partial }, continues) {
     const { t } = this.#words;
+    const found = all.filter(({ room, item }) => !this.#store.connection.list.hides(room, item.user));
     this.#show(query);
     if (!continues) this.#list.replaceChildren();
     this.#list.append(...found.map(({ room, item }) => this.#entryOf(room, item, query.text)));

@@ -121,13 +121,15 @@ function connectionOf(context) {
 /**
  * A double click makes one room.
  * @param {Store} store
- * @param {{title: string, topic?: string, sharedHistory?: boolean}} fields
+ * @param {{title: string, topic?: string, sharedHistory?: boolean, prefix?: string}} fields
  */
-export function createRoom(store, { title, topic, sharedHistory }) {
+export function createRoom(store, { title, topic, sharedHistory, prefix = '' }) {
+  if (prefix.length > 41) throw new RangeError('A prefix has at most 41 characters.');
   const waiting = store.queue.waiting.find(({ command }) => command?.kind === 'create' && command.fields.title === title);
   if (waiting) return waiting.room;
   const random = globalThis.crypto?.getRandomValues(new Uint32Array(4));
-  const key = privateRoom(random ? Array.from(random, part => part.toString(16).padStart(8, '0')).join('') : newKey());
+  const id = random ? Array.from(random, part => part.toString(16).padStart(8, '0')).join('') : newKey();
+  const key = privateRoom((prefix + id).slice(0, 64));
   store.actsIn(key).create({ title, topic, sharedHistory });
   return key;
 }

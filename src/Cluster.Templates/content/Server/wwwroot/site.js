@@ -1,9 +1,11 @@
-// What all pages do: discard drafts and unsent messages at a logout, and ignore a double click on a form's button.
+// What all pages do: discard drafts, unsent messages and notifications at a logout, and ignore a double click on a form's button.
 
 import { countUnsent, forgetUnsent } from './_content/ActorCluster.Gateway/actor-cluster-outbox.js';
+import { disablePush } from './_content/ActorCluster.WebPush/push.js';
 
 const { user, deleted } = document.body.dataset;
 if (deleted) forgetUnsent({ user: deleted });
+if (!user) disablePush();
 
 document.getElementById('log-out')?.addEventListener('submit', event => {
   if (countUnsent({ user }) === 0 || confirm('Some messages have not been sent. Log out and discard them?')) forgetUnsent({ user });

@@ -28,6 +28,12 @@ internal static class Observed
             "rooms" => Each(body, "rooms", room => Own(labelOf(room), room)),
             "members" => Each(body, "members", member => [$"{member["user"]} is {member["role"]}"]),
             "receipts" => Each(body, "receipts", receipt => [$"{receipt["user"]} has read {receipt["read"]}"]),
+            "reports" => Each(body, "reports", report =>
+                    Shows($"report {report["report"]}", Untitled(report))
+                        .Append($"report {report["report"]} of {report["user"]} by {report["reporter"]}")
+                )
+                .Append($"{body["open"]} are open"),
+            "decisions" => Each(body, "decisions", Decision),
             "blocked" => Each(body, "blocked", user => [$"blocked {user}"]),
             "users" => Each(body, "profiles", profile => Shows($"{profile["user"]}", profile)),
             "presence" => Each(body, "online", user => [$"{user} is online"]).Concat(Each(body, "people", Presence)),
@@ -37,6 +43,23 @@ internal static class Observed
                 .Concat(body["state"]!["members"] is { } members ? [$"{members} take part"] : []),
             _ => Shows("the answer", body),
         };
+    }
+
+    private static IEnumerable<string> Decision(JsonNode decision) =>
+        Shows("a decision", Untitled(decision))
+            .Concat(
+                decision["report"] is { } id
+                    ? [$"report {id} is {((bool)decision["upheld"]! ? "upheld" : "dismissed")}"]
+                    : []
+            )
+            .Concat(((string[])["reporter", "moderator"]).Where(name => decision[name] is not null));
+
+    /// <summary>A report has the title of its own time, which the model does not keep.</summary>
+    private static JsonNode Untitled(JsonNode report)
+    {
+        var copy = report.DeepClone().AsObject();
+        copy.Remove("title");
+        return copy;
     }
 
     private static IEnumerable<string> Thread(JsonNode thread) =>

@@ -60,7 +60,7 @@ internal sealed class Queries(World world, Call call)
     {
         var profile = world.Profiles[User];
         var facts = new Facts()
-            .Require(Facts.Shows("export", [profile.Status, .. profile.Notes]))
+            .Require(Facts.Shows("export", [profile.Status, .. profile.Notes, .. world.Reports.ExportOf(User)]))
             .Allow(Facts.Shows("export", profile.DisplayName));
         foreach (var room in world.Rooms)
         {
@@ -200,20 +200,22 @@ internal sealed class Queries(World world, Call call)
             facts.Require($"{room.Label} has {choice}");
         if (!room.Stays.TryGetValue(User, out var stay))
             return facts;
-        var last = room.From(stay.From).LastOrDefault(entry => entry.Kind == "message");
+        var last = room.From(stay.From).LastOrDefault(entry => entry.IsMessage && !IsHidden(entry));
         if (last is not null && call.Flag("withLast") && world.Policy.Allows(call, room, "Read"))
             facts
                 .Require($"{room.Label} has last {last.Seq}")
                 .Require(Facts.Shows(room.Label, last.Text))
                 .Allow(Facts.Shows(room.Label, last.Files.Select(file => file.Name)));
         var unread = room.From(1)
-            .Where(entry => stay.HasNotRead(entry) && entry.IsMessage && entry.User != User)
+            .Where(entry => stay.HasNotRead(entry) && entry.IsMessage && entry.User != User && !IsHidden(entry))
             .ToList();
         if (unread.Count > 0)
             facts.Require($"{room.Label} has unread {unread.Count}");
         if (unread.Count(message => world.Mentions(message, User)) is > 0 and var mentions)
             facts.Require($"{room.Label} has mentions {mentions}");
         return facts;
+
+        bool IsHidden(Entry message) => room is GroupModel && world.HasBlocked(User, message.User);
     }
 
     private Facts Presence(string user)

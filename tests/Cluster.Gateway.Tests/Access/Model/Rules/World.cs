@@ -27,6 +27,8 @@ internal sealed class World
 
     public PolicyModel Policy { get; } = new();
 
+    public ReportsModel Reports => field ??= new(this);
+
     /// <summary>Notifications run behind the steps, so any status that was ever visible may come.</summary>
     public Facts VisibleStatuses { get; } = new();
 
@@ -75,7 +77,7 @@ internal sealed class World
             return "NotAllowed";
         if (Policy.Rejection(call) is { } code)
             return code;
-        if (new Queries(this, call).Answer() is { } answer)
+        if ((new Queries(this, call).Answer() ?? Reports.Apply(call)) is { } answer)
             return answer;
         var stay = call.Room?.Stays.GetValueOrDefault(call.User);
         switch (call.Name)
@@ -142,6 +144,7 @@ internal sealed class World
     {
         foreach (var room in Rooms)
             room.Erase(user);
+        Reports.Erase(user);
         Profiles[user] = new Profile(nextDisplayName) { MayBeOnline = Profiles[user].MayBeOnline };
     }
 

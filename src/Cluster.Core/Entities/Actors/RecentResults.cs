@@ -7,19 +7,21 @@ namespace ActorCluster.Entities;
 /// <remarks>
 /// Not thread-safe. A retry by the application has a different call number, and is run through the rules again.
 /// </remarks>
-internal sealed class RecentResults
+internal sealed class RecentResults<TResult>
+    where TResult : class
 {
     /// <summary>
     /// How long a result is kept. It exceeds the default timeout of calls, during which a call is resent.
     /// </summary>
     private const int KeptMs = 15_000;
 
-    private readonly Dictionary<(CommandId Id, long Number), JsonResult> _results = [];
+    private readonly Dictionary<(CommandId Id, long Number), TResult> _results = [];
     private readonly Queue<(CommandId Id, long Number, long AtMs)> _order = new();
 
-    public JsonResult? Find(CommandId id, long number) => _results.GetValueOrDefault((id, number));
+    public TResult? Find(CommandId id, long number) => _results.GetValueOrDefault((id, number));
 
-    public void Add(CommandId id, long number, JsonResult result, long nowMs)
+    /// <summary>Keeps the result, unless the call has one already.</summary>
+    public void Add(CommandId id, long number, TResult result, long nowMs)
     {
         while (
             _order.TryPeek(out var oldest) && (_order.Count == EntityActor.PendingMax || nowMs - oldest.AtMs > KeptMs)
@@ -29,7 +31,7 @@ internal sealed class RecentResults
             _results.Remove((oldest.Id, oldest.Number));
         }
 
-        _results.Add((id, number), result);
-        _order.Enqueue((id, number, nowMs));
+        if (_results.TryAdd((id, number), result))
+            _order.Enqueue((id, number, nowMs));
     }
 }
