@@ -39,7 +39,8 @@ internal static class InboxPages
             1,
             withMedia: false,
             "--Cluster:Inbox:Receipts=true",
-            "--Cluster:Inbox:ClientsDeleteRooms=true"
+            "--Cluster:Inbox:ClientsDeleteRooms=true",
+            "--Cluster:Inbox:Reports=false" // With reports, the list would soon skip the deleted message.
         );
         return await nodes.BrowseAsync(Meeting.Arguments, UseAsync);
     }

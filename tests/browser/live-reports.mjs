@@ -88,6 +88,20 @@ export const reportCases = {
     assert.match(await mod.part('event', 'banned').textContent(), /^eve\d+ was banned/);
   },
 
+  async 'the list skips deleted messages, also if none is left'({ eve, open }) {
+    const ann = await open('ann');
+    const direct = directRoom(eve.user.replace('eve', 'ann'));
+    const [first, second] = [await eve.say(direct, 'Cheap coins'), await eve.say(direct, 'Last chance')];
+    const preview = ann.part('room', eve.user).locator('[part~=preview]');
+    const untilPreview = text => until(`the preview '${text}'`, async () => await preview.textContent() === text);
+    await untilPreview(`${eve.user}: Last chance`);
+
+    await eve.delete(direct, second.seq);
+    await untilPreview(`${eve.user}: Cheap coins`);
+    await eve.delete(direct, first.seq);
+    await untilPreview('');
+  },
+
   async 'a block marks the direct conversation as read'({ room, eve, open }) {
     const ann = await open('ann');
     await eve.say(directRoom(eve.user.replace('eve', 'ann')), 'Cheap coins');
