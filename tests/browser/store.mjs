@@ -254,6 +254,22 @@ const cases = {
     assert.deepEqual([store.queue.snapshot, textsOf(room), items.size], [[], ['first'], 0]);
   },
 
+  async 'a draft of another tab shows, and its other writes to the storage cause no work'({ key, tab, room, items, openTab }) {
+    const other = watched(openTab().store.room(key));
+    await shows(other, ({ status }) => status === 'ready');
+    other.setDraft('from there');
+    await shows(room, ({ draft }) => draft === 'from there');
+
+    const { getItem } = tab.storage;
+    const { draft: shown } = room.snapshot;
+    let reads = 0;
+    tab.storage.getItem = name => ++reads && getItem(name);
+    const draftAfter = changed => globalThis.dispatchEvent(Object.assign(new Event('storage'), { key: changed })) && room.snapshot.draft;
+    assert.deepEqual([draftAfter('theme'), reads], [shown, 0]);
+    items.clear();
+    assert.equal(draftAfter(null), '');
+  },
+
   async 'a full queue refuses at once, and keeps the draft'({ room, setOnline }) {
     await setOnline(false);
     for (let i = 0; i < 200; i++) room.send(`${i}`);

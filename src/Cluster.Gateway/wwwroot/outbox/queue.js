@@ -101,7 +101,7 @@ export class Queue {
     if (known) return known;
     const queue = new Queue(...place);
     queuesIn(storage).set(prefix, queue);
-    globalThis.addEventListener?.('storage', ({ key }) => (key ?? prefix).startsWith(prefix) && queue.load());
+    globalThis.addEventListener?.('storage', event => queue.#shelf.isChangedBy(event) && queue.load());
     globalThis.addEventListener?.('pagehide', () => queue.#pages.remove(queue.page));
     return queue;
   }

@@ -47,6 +47,9 @@ export class Shelf {
     this.#prefix = prefix;
   }
 
+  /** @param {StorageEvent} event Another page has changed one key of the storage, or cleared it. */
+  isChangedBy({ key }) { return (key ?? this.#prefix).startsWith(this.#prefix); }
+
   /** Null if the storage has failed. */
   keys() {
     const all = guarded(() => Array.from({ length: this.#storage?.length ?? 0 }, (_, index) => this.#storage?.key(index) ?? ''), null);

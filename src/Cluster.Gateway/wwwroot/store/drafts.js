@@ -63,6 +63,9 @@ export class Drafts {
     this.signal.raise();
   }
 
+  /** @param {StorageEvent} event Most concern other keys, and each signal makes all shown rooms compute their rows. */
+  follow(event) { if (this.#shelf?.isChangedBy(event)) this.signal.raise(); }
+
   /** Returns the first messages of a room's threads that have a draft. @param {string} room */
   threadsOf(room) { return this.keys.filter(key => key.startsWith(`${room}\n`)).map(key => Number(key.split('\n')[1])); }
 

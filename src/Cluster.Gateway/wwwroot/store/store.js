@@ -66,7 +66,7 @@ export class Store {
   #joins = 0;
   /** The page's events, by their names. */
   #handlers = Object.entries({
-    storage: () => this.drafts.signal.raise(),
+    storage: (/** @type {Event} */ event) => this.drafts.follow(/** @type {StorageEvent} */ (event)),
     [FORGOTTEN]: () => this.drafts.signal.raise(),
     online: () => this.connection.ending?.code === 'Unreachable' && this.reconnect(),
   });
