@@ -40,6 +40,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
 
     public FeedRecorder Feed { get; } = new();
 
+    public LogLines Warnings { get; } = [];
+
     public IEntities<Note, Note, Note> Notes => Get<IEntities<Note, Note, Note>>();
 
     public T Get<T>()
@@ -103,7 +105,7 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
         var builder = WebApplication.CreateSlimBuilder(["--hostBuilder:reloadConfigOnChange=false"]);
         var clients = Url.GetLeftPart(UriPartial.Authority);
         builder.WebHost.UseUrls(clients);
-        builder.Logging.ClearProviders();
+        builder.Logging.ClearProviders().AddProvider(Warnings).SetMinimumLevel(LogLevel.Warning);
         builder.Services.AddAuthentication("token").AddScheme<AuthenticationSchemeOptions, TokenSignIn>("token", null);
         builder.Services.AddSingleton<IRoomPolicy>(Policy).AddSingleton(Feed);
         builder

@@ -16,8 +16,10 @@ internal sealed class ModelRun(int firstSeed, int count)
 
     private const int SequencesPerNode = 100;
     private const int NodesAtOnce = 3;
+    private const int WarningsPerNode = 20;
 
     private readonly ConcurrentQueue<Finding> _findings = [];
+    private readonly ConcurrentQueue<string> _warnings = [];
     private readonly Stopwatch _time = new();
     private int _steps;
 
@@ -41,7 +43,7 @@ internal sealed class ModelRun(int firstSeed, int count)
         + $"{Count(Violation.Forbidden)} forbidden, {Count(Violation.Missed)} missed, {Count(Violation.Differing)} differing outcomes, "
         + $"{_time.Elapsed.TotalSeconds:F0} s";
 
-    /// <summary>How often each pattern was found, and the shortest example of each.</summary>
+    /// <summary>How often each pattern was found, the shortest example of each, and those nodes' warnings.</summary>
     public string Report
     {
         get
@@ -53,7 +55,7 @@ internal sealed class ModelRun(int firstSeed, int count)
             var examples = patterns.Take(30).Select(pattern => $"{pattern.MinBy(finding => finding.Trace.Count)}");
             return string.Join(
                 '\n',
-                [.. patterns.Select(pattern => $"{pattern.Count()} times: {pattern.Key}"), .. examples]
+                [.. patterns.Select(pattern => $"{pattern.Count()} times: {pattern.Key}"), .. examples, .. _warnings]
             );
         }
     }
@@ -123,5 +125,10 @@ internal sealed class ModelRun(int firstSeed, int count)
             foreach (var finding in sequence.Scene.Findings.All.DistinctBy(finding => finding.Pattern))
                 _findings.Enqueue(finding);
         }
+
+        if (!sequences.Exists(sequence => sequence.Scene.Findings.All.Count > 0))
+            return;
+        foreach (var warning in node.Warnings.Distinct().Take(WarningsPerNode))
+            _warnings.Enqueue($"The node of seeds {seeds[0]} to {seeds[^1]} has logged: {warning}");
     }
 }

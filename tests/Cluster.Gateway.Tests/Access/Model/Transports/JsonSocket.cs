@@ -43,7 +43,11 @@ internal abstract class JsonSocket(char? separator) : IAsyncDisposable
     {
         var answer = _pending[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         await SendAsync(message);
-        return await answer.Task.WaitAsync(ModelRun.Patience);
+        await Task.WhenAny(answer.Task, _reading).WaitAsync(ModelRun.Patience);
+        if (answer.Task.IsCompleted)
+            return await answer.Task;
+        await _reading;
+        throw new IOException("The connection was closed.");
     }
 
     protected Task SendAsync(JsonObject message) =>
@@ -84,12 +88,10 @@ internal abstract class JsonSocket(char? separator) : IAsyncDisposable
         catch (Exception cause)
             when (cause is WebSocketException or OperationCanceledException or ObjectDisposedException)
         {
-            // Those who wait are told below.
+            // Those who wait for an answer see this task end.
         }
 
         foreach (var inbox in Inboxes.Values)
             inbox.Add(Signal.Closed);
-        foreach (var pending in _pending.Values)
-            pending.TrySetException(new IOException("The connection was closed."));
     }
 }
