@@ -82,6 +82,8 @@ classic_tests() {
 system_tier() {
   local browser=--without-browser system='Needs!=None&Duration!=long' lint
   [ -z "$media" ] || browser=""
+  say "Precompile"
+  tests/precompile.sh || fail "our assemblies could not be precompiled."
   say "The browser SDK"
   run_script tests/browser/run.sh $browser
   set_clock
@@ -92,13 +94,13 @@ system_tier() {
   say "One benchmark, once and small; --long runs all"
   run_benches feed
 
-  # The linters get the time in which the tests wait.
-  nice -n 19 tests/lint.sh >"$logs/lint" 2>&1 &
-  lint=$! background="$background $!"
-  # These mostly wait for their nodes' timers. MultiNode takes as long as all the others.
+  # MultiNode runs one test at a time, and takes longer than all the others.
   say "The projects' system tests"
   for name in Core Gateway Client Providers; do start_tests $name "$system"; done &
   local others=$!
+  # Until the others end, the cores are busy. The linters then get the time in which the remaining tests wait.
+  { while kill -0 $others 2>/dev/null; do sleep 1; done; exec nice -n 19 tests/lint.sh; } >"$logs/lint" 2>&1 &
+  lint=$! background="$background $!"
   start_tests MultiNode "$system"
   wait $others
   for name in Client Providers Gateway Core MultiNode; do count_tests $name; done

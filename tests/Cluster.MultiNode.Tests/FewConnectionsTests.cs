@@ -20,6 +20,7 @@ public sealed class FewConnectionsTests
     }
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task With_a_role_of_20_connections()
     {
         using var server = new PostgresServer();
@@ -31,6 +32,7 @@ public sealed class FewConnectionsTests
     }
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Three_nodes_share_a_limit_that_would_be_ample_for_two()
     {
         using var server = new PostgresServer();
