@@ -94,13 +94,14 @@ system_tier() {
   say "One benchmark, once and small; --long runs all"
   run_benches feed
 
+  # The linters get the time in which the tests wait. Linux first shares the cores among sessions, and PostgreSQL and Chromium
+  # have their own. So the linters' whole session must be nice.
+  setsid --wait bash -c '[ ! -e /proc/self/autogroup ] || echo 19 >/proc/self/autogroup; exec nice -n 19 tests/lint.sh' >"$logs/lint" 2>&1 &
+  lint=$! background="$background $!"
   # MultiNode runs one test at a time, and takes longer than all the others.
   say "The projects' system tests"
   for name in Core Gateway Client Providers; do start_tests $name "$system"; done &
   local others=$!
-  # Until the others end, the cores are busy. The linters then get the time in which the remaining tests wait.
-  { while kill -0 $others 2>/dev/null; do sleep 1; done; exec nice -n 19 tests/lint.sh; } >"$logs/lint" 2>&1 &
-  lint=$! background="$background $!"
   start_tests MultiNode "$system"
   wait $others
   for name in Client Providers Gateway Core MultiNode; do count_tests $name; done
