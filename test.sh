@@ -140,6 +140,7 @@ the packed examples, real time limits, and the linters."
     run_script tests/browser/run.sh --long
     say "The Helm chart, on a Kubernetes API server"
     run_script tests/helm.sh
+    say "Every benchmark, once and small"
     rows=$($bench list) && [ -n "$rows" ] || fail "the bench does not list its rows."
     run_benches $rows
     finish

@@ -28,6 +28,7 @@ public sealed class KilledTransferTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task No_message_loses_its_file_and_the_clean_up_leaves_no_orphan()
     {
         _cluster.Nodes.Add(_cluster.Add("node1", "--Cluster:Files:Folder", Share));

@@ -40,6 +40,7 @@ public sealed class LoadTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Five_hundred_joins_at_once_stay_within_a_fifth_of_PostgreSQLs_connections_on_each_node()
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -90,6 +90,7 @@ public sealed partial class PrometheusTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task A_node_shows_its_standby_and_warns_when_commits_have_one_copy()
     {
         using var primary = new PostgresServer();

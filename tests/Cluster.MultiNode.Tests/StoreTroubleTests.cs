@@ -12,6 +12,7 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
 {
     [Fact]
     [Trait(Needs.Name, Needs.Time)]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task A_torn_last_write_leaves_a_committed_prefix_that_is_served()
     {
         await using var cluster = new SampleCluster(2);

@@ -96,6 +96,7 @@ public sealed class RecoveryPageTests(ITestOutputHelper output) : IAsyncLifetime
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Duration", "long")]
     public async Task After_pg_upgrade_one_command_ends_the_warnings_and_an_older_pg_restore_is_named(bool restarts)
     {
         var server = PostgresServer.Separate();
