@@ -1,6 +1,6 @@
 // Draws docs/images/benchmarks.svg from the benchmarks' own output, which headlines.jsonl keeps.
 //   node bench/chart.mjs            Draws the chart.
-//   node bench/chart.mjs --measure  Runs the benchmarks first. That needs redis-server, PostgreSQL and 15 quiet minutes.
+//   node bench/chart.mjs --measure  Runs the benchmarks first. That needs redis-server, PostgreSQL and 25 quiet minutes.
 //   node bench/chart.mjs --check    Fails if the committed chart differs.
 
 import { execFileSync } from 'node:child_process';
