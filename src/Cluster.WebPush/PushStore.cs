@@ -31,16 +31,10 @@ internal sealed class PushStore(NodeState node) : INoticeAudience
     private const string IsOfDevice = "user_name = @user AND device = @device";
     private const string IsSamePush = $"{IsOfDevice} AND room = @room AND seq = @seq";
 
-    /// <summary>
-    /// It is the least <c>NoticeDelay</c>, so a device gets all messages that follow its subscription.
-    /// </summary>
-    private static readonly TimeSpan s_emptyFor = TimeSpan.FromSeconds(1);
-
     private readonly StoreReader _reader = new(node.Store, connectionsMax: 2);
     private readonly string _devices = node.Store.Table(PushTables.Devices);
     private readonly string _waiting = node.Store.Table(PushTables.Waiting);
     private readonly SqlDialect _sql = node.Store.Sql;
-    private (long At, bool HasAny) _known;
 
     /// <summary>It is set before the node serves.</summary>
     public JournalStore Writer { get; set; } = null!;
@@ -109,19 +103,18 @@ internal sealed class PushStore(NodeState node) : INoticeAudience
     public Task TrimAsync(CancellationToken stop) =>
         WriteAsync(stop, new StoreStatement($"DELETE FROM {_devices} WHERE keep_until < @now", ("now", Now)));
 
-    public async Task<List<string>> NarrowAsync(Func<Task<List<string>>> findRecipients)
-    {
-        if (
-            !await HasAnyDeviceAsync().ConfigureAwait(false)
-            || await findRecipients().ConfigureAwait(false) is not [_, ..] users
-        )
-            return [];
-        var select = $"SELECT DISTINCT user_name FROM {_devices} WHERE {_sql.Among("user_name", "users")}";
-        return await _reader
-            .ReadAsync(new(select, ("users", _sql.List(users))) { IsLookup = true, ForcesIndex = true }, row =>
-                row.GetString(0)
-            )
+    public async Task<bool> IsEmptyAsync() =>
+        !await _reader
+            .RunAsync(new($"SELECT 1 FROM {_devices} LIMIT 1") { IsLookup = true }, rows => rows.ReadAsync())
             .ConfigureAwait(false);
+
+    public Task<List<string>> NarrowAsync(List<string> users)
+    {
+        var select = $"SELECT DISTINCT user_name FROM {_devices} WHERE {_sql.Among("user_name", "users")}";
+        return _reader.ReadAsync(
+            new(select, ("users", _sql.List(users))) { IsLookup = true, ForcesIndex = true },
+            row => row.GetString(0)
+        );
     }
 
     /// <summary>
@@ -227,23 +220,6 @@ internal sealed class PushStore(NodeState node) : INoticeAudience
             ("room", push.Room is "" ? "" : RoomJournal.IdOf(push.Room)),
             ("seq", push.Seq),
         ];
-
-    private async Task<bool> HasAnyDeviceAsync()
-    {
-        lock (_reader)
-        {
-            if (_known.At != 0 && TimeProvider.System.GetElapsedTime(_known.At) < s_emptyFor)
-                return _known.HasAny;
-        }
-
-        var at = TimeProvider.System.GetTimestamp();
-        var hasAny = await _reader
-            .RunAsync(new($"SELECT 1 FROM {_devices} LIMIT 1"), rows => rows.ReadAsync())
-            .ConfigureAwait(false);
-        lock (_reader)
-            _known = (at, hasAny);
-        return hasAny;
-    }
 
     private Task WriteAsync(CancellationToken cancel, params StoreStatement[] statements) =>
         Writer.WriteAsync(new StatementWork(statements, cancel)).WaitAsync(cancel);

@@ -248,14 +248,16 @@ internal sealed class FeedBacklog(int concurrency)
     }
 
     /// <summary>
-    /// Returns the positions of up to <paramref name="count"/> events that are likely to be delivered next.
+    /// Returns the positions of up to <paramref name="count"/> due events that are likely to be delivered next.
     /// </summary>
-    public List<long> Upcoming(int count)
+    public List<long> Upcoming(int count, TimeSpan now)
     {
         lock (_gate)
         {
             var depth = Math.Max(1, count / Math.Max(1, _running.Count + _ready.Count));
-            var slots = _running.Concat(_ready).SelectMany(turn => turn.Lane.Slots.Take(depth));
+            var slots = _running
+                .Concat(_ready)
+                .SelectMany(turn => turn.Lane.Slots.Take(depth).TakeWhile(slot => slot.DueAt <= now));
             return [.. slots.Take(count).Select(slot => slot.Position)];
         }
     }

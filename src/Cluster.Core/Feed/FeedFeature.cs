@@ -2,6 +2,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Diagnosis;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -19,7 +20,8 @@ internal sealed class FeedFeature(
     ControllerRegistry controllers,
     RoomJournal journal,
     PresenceFeature presence,
-    InboxOptions inbox
+    InboxOptions inbox,
+    EntityCalls calls
 ) : NodeFeature, IPreparationStep
 {
     /// <summary>
@@ -106,9 +108,15 @@ internal sealed class FeedFeature(
                 notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel))
             )
             {
-                Recipients = (_, message, _) =>
-                    audience?.NarrowAsync(() => notices.FindRecipientsAsync(message))
-                    ?? notices.FindRecipientsAsync(message),
+                Recipients = async (_, message, _) =>
+                {
+                    var users = await notices.FindRecipientsAsync(message).ConfigureAwait(false);
+                    return audience is null || users is []
+                        ? users
+                        : await audience.NarrowAsync(users).ConfigureAwait(false);
+                },
+                ReachesNobody = audience is null ? null : audience.IsEmptyAsync,
+                GivesWay = () => calls.IsOverloaded,
                 Wants = UnreadNotices.IsMessage,
                 Delay = inbox.NoticeDelay,
                 Notices = PendingNotices.Unread,
@@ -135,6 +143,7 @@ internal sealed class FeedFeature(
                         cancel
                     ),
                 Wants = feedEvent => MissedMessages.MayHaveRecipients(feedEvent, withReplies),
+                GivesWay = () => calls.IsOverloaded,
                 Delay = MissedMessages.Delay,
                 Notices = PendingNotices.Missed,
                 NeedsPresence = true,

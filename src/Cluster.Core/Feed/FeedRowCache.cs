@@ -6,7 +6,9 @@ namespace ActorCluster.Feed;
 /// Caches the content of events for a moment after it was read. Older content is read again before it is delivered,
 /// because the message may have been deleted or erased since. Thread-safe.
 /// </summary>
-internal sealed class FeedRowCache(FeedReader reader, FeedBacklog backlog)
+/// <param name="reader">Reads the journal.</param>
+/// <param name="upcoming">Returns the positions of up to so many events that are likely to be taken next.</param>
+internal sealed class FeedRowCache(FeedReader reader, Func<int, List<long>> upcoming)
 {
     public static readonly TimeSpan MaxAge = TimeSpan.FromMilliseconds(100);
 
@@ -76,7 +78,7 @@ internal sealed class FeedRowCache(FeedReader reader, FeedBacklog backlog)
     private async Task<FeedRow> ReadAgainAsync(long position)
     {
         var count = (int)Math.Min(MaxPrefetch, 2 * Interlocked.Exchange(ref _takenSinceRead, 0));
-        var rows = await reader.ReadAtAsync([position, .. backlog.Upcoming(count)]).ConfigureAwait(false);
+        var rows = await reader.ReadAtAsync([position, .. upcoming(count)]).ConfigureAwait(false);
         Add(rows.FindAll(row => row.Position != position));
 
         // A read stops early if its rows are large, so the wanted row may be missing.

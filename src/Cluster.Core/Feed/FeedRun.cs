@@ -10,12 +10,10 @@ namespace ActorCluster.Feed;
 /// </summary>
 internal sealed class FeedRun : IAsyncDisposable
 {
-    private static readonly TimeSpan s_busyPause = TimeSpan.FromMilliseconds(40);
-    private static readonly TimeSpan s_idlePause = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_idleAfter = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly string _name;
+    private readonly FeedPace _pace;
     private readonly StoreConnection _connection;
     private readonly FeedDelivery _delivery;
     private readonly ControllerTerm _term;
@@ -49,6 +47,7 @@ internal sealed class FeedRun : IAsyncDisposable
     )
     {
         _name = setup.Name;
+        _pace = new FeedPace(setup.Delay);
         _connection = connection;
         _delivery = delivery;
         _term = term;
@@ -102,11 +101,10 @@ internal sealed class FeedRun : IAsyncDisposable
     {
         var began = Stopwatch.GetTimestamp();
         var hasMore = Backlog.WantsMore && await ReadAsync().ConfigureAwait(false);
-        await _workers.WorkAsync(s_busyPause - Stopwatch.GetElapsedTime(began)).ConfigureAwait(false);
+        await _workers.WorkAsync(_pace.Period - Stopwatch.GetElapsedTime(began)).ConfigureAwait(false);
         if (!_term.IsOver)
             await SaveIfDueAsync().ConfigureAwait(false);
-        var period = Stopwatch.GetElapsedTime(_busyAt) > s_idleAfter ? s_idlePause : s_busyPause;
-        var pause = period - Stopwatch.GetElapsedTime(began);
+        var pause = _pace.PeriodAfter(Stopwatch.GetElapsedTime(_busyAt)) - Stopwatch.GetElapsedTime(began);
         var continuesAtOnce = hasMore || pause < TimeSpan.Zero;
         return continuesAtOnce ? TimeSpan.Zero : pause;
     }
@@ -125,7 +123,7 @@ internal sealed class FeedRun : IAsyncDisposable
             var isSaved = _saved.Cursor == _readTo;
             if (!isSaved && !await _reader.ExistsAsync(RollbackCheckRow).ConfigureAwait(false))
                 throw new FeedOutdatedException();
-            _workers.Add(rows);
+            await _workers.AddAsync(rows).ConfigureAwait(false);
             RememberNewest(rows);
             _readTo = rows[^1].Position;
         }

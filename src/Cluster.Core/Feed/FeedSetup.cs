@@ -35,6 +35,17 @@ internal sealed record FeedSetup(
     /// <summary>How old an event must be before it is delivered.</summary>
     public TimeSpan Delay { get; init; }
 
+    /// <summary>
+    /// Returns whether the handler should leave the node's time to the rooms for now. If null, it never does.
+    /// </summary>
+    public Func<bool>? GivesWay { get; init; }
+
+    /// <summary>
+    /// Returns whether the handler has nobody to notify. The events that were written until then are skipped without
+    /// waiting for <see cref="Delay"/>.
+    /// </summary>
+    public Func<Task<bool>>? ReachesNobody { get; init; }
+
     /// <summary>The kind of notices that it sends; none for an ordinary handler.</summary>
     public PendingNotices Notices { get; init; }
 

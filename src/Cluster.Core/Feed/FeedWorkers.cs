@@ -18,6 +18,9 @@ internal sealed class FeedWorkers : IAsyncDisposable
     private readonly ControllerTerm _term;
     private readonly FeedRowCache _rows;
 
+    /// <summary>When the current step's <see cref="FeedPace.Share"/> ends, in ticks of <see cref="Now"/>.</summary>
+    private long _shareEndsAt;
+
     public FeedWorkers(
         FeedSetup setup,
         FeedDelivery delivery,
@@ -32,12 +35,14 @@ internal sealed class FeedWorkers : IAsyncDisposable
         _term = term;
         _stopping = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Backlog = new FeedBacklog(setup.Options.Concurrency);
-        _rows = new FeedRowCache(reader, Backlog);
+        _rows = new FeedRowCache(reader, count => Backlog.Upcoming(count, Now));
     }
 
     public FeedBacklog Backlog { get; }
 
     private TimeSpan Now => Stopwatch.GetElapsedTime(_startedAt);
+
+    private bool MustGiveWay => Now.Ticks > Volatile.Read(ref _shareEndsAt) && _setup.GivesWay?.Invoke() == true;
 
     /// <summary>Adds the rooms that were waiting when an earlier run saved its progress.</summary>
     public async Task ResumeAsync(List<FeedRow> heads, long readTo, List<StuckEvent> stuck)
@@ -52,8 +57,11 @@ internal sealed class FeedWorkers : IAsyncDisposable
     }
 
     /// <summary>Adds the next rows of the journal.</summary>
-    public void Add(List<FeedRow> rows)
+    public async Task AddAsync(List<FeedRow> rows)
     {
+        // This is asked after the rows were read, so whoever became reachable before one was written counts.
+        if (_setup.ReachesNobody is { } reachesNobody && await reachesNobody().ConfigureAwait(false))
+            return;
         _rows.Add(rows);
         foreach (var row in rows)
         {
@@ -71,6 +79,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
     {
         var cancel = _stopping.Token;
         _rows.DropStale();
+        Volatile.Write(ref _shareEndsAt, (Now + new FeedPace(_setup.Delay).Share).Ticks);
         while (Take(cancel) is { } turn)
             _workers.Add(Task.Run(() => RunAsync(turn, cancel), CancellationToken.None));
 
@@ -102,7 +111,7 @@ internal sealed class FeedWorkers : IAsyncDisposable
 
     private async Task RunAsync(FeedTurn first, CancellationToken cancel)
     {
-        for (var turn = first; turn is not null; turn = Take(cancel))
+        for (var turn = first; turn is not null; turn = MustGiveWay ? null : Take(cancel))
         {
             await RefillAsync(turn).ConfigureAwait(false);
             var row = await _rows.TakeAsync(turn.Slot).ConfigureAwait(false);

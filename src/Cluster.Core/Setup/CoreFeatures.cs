@@ -88,7 +88,9 @@ internal static class CoreFeatures
         node.Add(new EffectsFeature(state, kinds, chat, host, jobs));
 
         node.Add(new NotificationsFeature(state, node.Controllers, options.Notify, options.Data));
-        var feed = node.Add(new FeedFeature(state, node.Controllers, roomJournal, presence, options.Inbox));
+        var feed = node.Add(
+            new FeedFeature(state, node.Controllers, roomJournal, presence, options.Inbox, host.Entities.Calls)
+        );
         var reports = node.Add(new ReportsFeature(state, host, roomJournal, new ReportEvents(jobs)));
         foreach (var (name, webhook) in options.Webhooks)
         {

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using ActorCluster.Background;
 using ActorCluster.Controller;
 using ActorCluster.Feed;
@@ -95,6 +96,22 @@ public abstract class FeedControllerTests : IAsyncLifetime
             found => found is 6_007L
         );
         Assert.Equal(0L, _store.Execute($"SELECT count(*) FROM {_store.Address.Table("ac_feed_stuck")}"));
+    }
+
+    [Fact]
+    public async Task A_handler_that_gives_way_goes_on_slowly_and_loses_nothing()
+    {
+        var isOverloaded = true;
+        Write("room/lobby", 1, 1_000);
+        _before = (_, cancel) => Volatile.Read(ref isOverloaded) ? Task.Delay(40, cancel) : Task.CompletedTask;
+        var time = Stopwatch.StartNew();
+        Start(TimeSpan.FromSeconds(30), () => Volatile.Read(ref isOverloaded));
+
+        await TestCluster.UntilAsync("some events are handled", () => _handled.Count, count => count >= 7);
+        Assert.InRange(time.Elapsed, TimeSpan.FromSeconds(1.2), TimeSpan.MaxValue);
+
+        Volatile.Write(ref isOverloaded, false);
+        await HandledAsync("lobby", 1_000);
     }
 
     [Fact]
@@ -215,7 +232,7 @@ public abstract class FeedControllerTests : IAsyncLifetime
                 ? throw new InvalidOperationException("No.")
                 : Task.CompletedTask;
 
-    private void Start()
+    private void Start(TimeSpan delay = default, Func<bool>? givesWay = null)
     {
         var setup = new FeedSetup(
             Name,
@@ -225,7 +242,11 @@ public abstract class FeedControllerTests : IAsyncLifetime
                 await _before(happened, cancel);
                 _handled.Enqueue((happened.Room, happened.Entry.Seq));
             }
-        );
+        )
+        {
+            Delay = delay,
+            GivesWay = givesWay,
+        };
         var stop = new CancellationTokenSource();
         var node = new NodeState(
             new RuntimeOptions { Store = new() { Sqlite = "never-opened.db" } },

@@ -15,8 +15,10 @@ public sealed class LoadLimitTests
         Assert.InRange(longest, 1, 3_000);
         Assert.InRange(backlog.Count, 1, 600);
         Assert.InRange(rejected, 110_000, 120_000);
+        Assert.True(_limit.IsOverloaded);
 
         Run(seconds: 1, offered: 2);
+        Assert.False(_limit.IsOverloaded);
         Assert.True(_limit.Admits(30_000));
 
         // Rooms answer 20 calls in each 10 ms.

@@ -173,6 +173,25 @@ public sealed class PushSetupTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task No_message_waits_for_its_notice_while_nobody_has_a_device()
+    {
+        await using var app = new PushApp { Settings = ["--Cluster:Inbox:NoticeDelay=00:10:00"] };
+        await app.InitializeAsync();
+
+        await app.TellAsync("bob", "Hello");
+        await app.SettleAsync("bob");
+        Assert.Equal(0, await app.CountAsync("ac_feed_progress"));
+
+        await app.SubscribeAsync("bob");
+        await app.TellAsync("bob", "Hello again");
+        await Eventually.IsAsync(
+            "the next message waits",
+            async () => await app.CountAsync("ac_feed_progress") == 1,
+            app.Logged
+        );
+    }
+
+    [Fact]
     public async Task An_existing_cluster_needs_no_configured_secret()
     {
         await using var app = new PushApp { Settings = [TestApp.InExistingCluster, "--Cluster:Secret="] };

@@ -39,6 +39,9 @@ internal sealed class EntityCalls(
     /// <summary>The number of requests that are waiting for a reply.</summary>
     public int Count => _calls.Count;
 
+    /// <inheritdoc cref="LoadLimit.IsOverloaded" />
+    public bool IsOverloaded => _load.IsOverloaded;
+
     /// <summary>Returns the number for a new request.</summary>
     public long NextNumber() => _calls.NextNumber();
 

@@ -34,6 +34,9 @@ internal sealed class LoadLimit
     private volatile bool _hasRejected;
     private int _meanLatencyMs;
 
+    /// <summary>Whether the number of clients' pending commands is limited now.</summary>
+    public bool IsOverloaded => _waitingMax < int.MaxValue;
+
     public void RecordReply(long latencyMs)
     {
         lock (_lock)

@@ -5,8 +5,9 @@ namespace ActorCluster.Feed;
 /// </summary>
 internal interface INoticeAudience
 {
-    /// <summary>
-    /// Returns those of a message's recipients who can be reached. If nobody can, it need not find them.
-    /// </summary>
-    Task<List<string>> NarrowAsync(Func<Task<List<string>>> findRecipients);
+    /// <summary>Returns whether nobody at all can be reached.</summary>
+    Task<bool> IsEmptyAsync();
+
+    /// <summary>Returns those of a message's recipients who can be reached.</summary>
+    Task<List<string>> NarrowAsync(List<string> users);
 }
