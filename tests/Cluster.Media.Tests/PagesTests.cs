@@ -23,6 +23,7 @@ public sealed class PagesTests(ITestOutputHelper log)
         PassesAsync("inbox", "hands keep their order");
 
     [Fact]
+    [Trait("Duration", "long")]
     public Task A_user_with_1000_rooms_and_20_connections_does_not_hold_up_the_others() =>
         PassesAsync("heavy", "in a loop");
 

@@ -43,6 +43,7 @@ public sealed class FailureTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Time)]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task One_frozen_and_another_killed_leave_one_that_serves_all_and_the_frozen_one_begins_anew_in_its_process()
     {
         await using var cluster = new SampleCluster(3);

@@ -18,6 +18,7 @@ public sealed class FullDiskTests(ITestOutputHelper output)
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task It_is_reported_within_15_s_and_service_is_back_within_5_s(bool onPostgres)
     {
         using var folder = new TestFolder();

@@ -47,6 +47,7 @@ public sealed class InterruptedToolTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task A_failed_fsync_fails_a_move_and_a_backup_and_a_restore_that_is_cut_off_serves_nothing_until_it_is_run_again()
     {
         var ids = await FillAsync();

@@ -30,6 +30,7 @@ public sealed partial class PrometheusTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait(Duration.Name, Duration.Long)]
     public async Task Each_alert_fires_on_its_fault_and_none_on_a_healthy_cluster()
     {
         var cases = Path.Combine(AppContext.BaseDirectory, "prometheus-alerts.test.yml");
