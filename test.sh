@@ -131,7 +131,7 @@ the packed examples, real time limits, and the linters."
     ;;
   long)
     minutes_max=90
-    prepare_system faults system long s3 media kubernetes
+    prepare_system faults system long s3 upgrade media kubernetes
     build ActorCluster.sln
     for name in Gateway Core MultiNode Media; do run_tests $name Duration=long; done
     say "The README in a fresh clone, the template, Aspire and Blazor WebAssembly"
