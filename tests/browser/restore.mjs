@@ -78,6 +78,25 @@ try {
         ann.close();
       }
     },
+
+    async 'a deletion is rejected if a restore has lost its message, which another tab then sends again'() {
+      for (const tab of [early, late]) tab.setLink('up');
+      await restart(() => node.backUp());
+      await say('before', early, late);
+      const [sender, room] = [early, late].map(({ store }) => store.room('lobby'));
+      early.setLink('deaf');
+      sender.send('regretted').catch(({ code }) => assert.equal(code, 'Discarded'));
+      const { seq } = await until('the message is stored', () => room.snapshot.messages.find(row => row.seq && row.text === 'regretted'));
+      let deletion;
+
+      await restart(() => {
+        node.restore();
+        deletion = room.delete(seq);
+        early.setLink('up');
+      });
+
+      await assert.rejects(deletion, { code: 'NoSuchMessage' });
+    },
   });
 } finally {
   for (const part of [early, late, bob]) part.close();

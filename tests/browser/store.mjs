@@ -438,6 +438,40 @@ const cases = {
     assert.deepEqual(textsOf(tab.store.room(key)), ['first']);
   },
 
+  async 'an edit holds although another tab sends the message at that moment'({ key, tab, room, setOnline, openTab }) {
+    const other = watched(openTab().store.room(key));
+    await shows(other, ({ status }) => status === 'ready');
+    await setOnline(false);
+    room.send('old');
+    await shows(other, ({ messages }) => messages.length === 2);
+    tab.muteAt = ({ cmd }) => {
+      if (cmd === 'say') other.edit(other.snapshot.messages[1].id, 'new');
+      return false;
+    };
+
+    await setOnline(true);
+
+    await settled(tab.store);
+    await shows(other, ({ messages }) => messages[1].state === 'sent' && messages[1].text === 'new');
+  },
+
+  async 'a read position holds although it arrives together with the first list'({ bob, key, room, rooms, openTab }) {
+    await bob.say(key, 'second');
+    await shows(rooms, list => list.rooms[0].unread === 1);
+    const other = openTab();
+    await shows(watched(other.store.connection), ({ status }) => status === 'connected');
+    const held = other.held = [];
+    const list = watched(other.store.rooms);
+    await until('the list has arrived', () => held.some(({ frame }) => frame.rooms));
+    room.markRead();
+    await until('the position has arrived', () => held.some(({ frame }) => frame.op === 'read'));
+
+    other.held = null;
+    for (const { deliver } of held) deliver();
+
+    await shows(list, snapshot => snapshot.rooms[0]?.unread === 0);
+  },
+
   async 'a room shows while its join waits behind another tab'({ key, tab, room, openTab }) {
     tab.setLink('mute');
     room.send('stuck');

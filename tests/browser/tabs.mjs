@@ -14,6 +14,8 @@ export class Tab {
   link = 'up';
   /** The link becomes mute at the first frame for which this returns true. */
   muteAt = null;
+  /** While it is an array, frames that arrive wait in it: {frame, deliver}. */
+  held = null;
   isFull = false;
   /** The user whom the server sees in place of the store's own. */
   signedInAs = null;
@@ -51,7 +53,11 @@ export class Tab {
           if (tab.link !== 'mute' && page.isAlive && this.readyState === WebSocket.OPEN) super.send(text);
         }
 
-        emit(name, ...values) { return (name === 'message' && tab.link === 'deaf') || super.emit(name, ...values); }
+        emit(name, ...values) {
+          const deliver = () => super.emit(name, ...values);
+          if (name === 'message' && tab.held) return tab.held.push({ frame: JSON.parse(values[0]), deliver }) > 0;
+          return (name === 'message' && tab.link === 'deaf') || deliver();
+        }
       },
     });
     return this.store;

@@ -52,9 +52,21 @@ async function sendCommand(client, queue, entry, signal) {
   try {
     return await run(client, command.kind, room, command.fields, signal);
   } catch (error) {
-    if (isDoneAlready(command, Object(error).code, wasSent)) return { seq: 0 };
+    if (isDoneAlready(command, Object(error).code, wasSent) && !await hasLostTarget(client, entry, signal)) return { seq: 0 };
     throw error;
   }
+}
+
+/**
+ * A message that a rollback has lost is not gone for good, because a page that has missed its acknowledgement sends it again.
+ * @param {ClusterClient} client
+ * @param {CommandEntry} entry
+ * @param {AbortSignal} signal
+ */
+async function hasLostTarget(client, { room, command: { fields: { asOf } } }, signal) {
+  if (!asOf) return false;
+  const { items: [item] } = await run(client, 'history', room, { after: asOf.seq - 1, limit: 1 }, signal);
+  return !item || (item.seq === asOf.seq && item.at !== asOf.at);
 }
 
 /**

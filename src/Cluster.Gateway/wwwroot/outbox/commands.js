@@ -117,13 +117,14 @@ export const isDoneAlready = ({ kind }, code, isRepeat) =>
 
 /**
  * The command that brings a stored message to what its user has made of it meanwhile, if any.
+ * Another page may edit it before learning that it is on its way, which only the text then shows.
  * @param {MessageEntry} entry
  * @param {Pick<Fields, 'seq' | 'asOf'>} target
  * @returns {Command | null}
  */
-export function followUpOf({ draft: { text, data }, isRevised, isWithdrawn }, target) {
+export function followUpOf({ draft: { text, data }, sentText = text, isRevised, isWithdrawn }, target) {
   if (isWithdrawn) return { kind: 'delete', fields: target };
-  return isRevised ? { kind: 'edit', fields: { ...target, text, data } } : null;
+  return isRevised || sentText !== text ? { kind: 'edit', fields: { ...target, text, data } } : null;
 }
 
 /**

@@ -143,12 +143,7 @@ export class Connection {
         if (this.needsList) list.refresh();
         if (this.#needsBlocked) list.readBlocked();
       },
-      onRead: position => {
-        const room = list.all.get(position.room);
-        if (!room || position.read <= room.counts.read) return;
-        room.counts.learn(position);
-        list.changed(room);
-      },
+      onRead: position => list.learnPosition(position),
     };
   }
 

@@ -30,6 +30,7 @@ export class RoomList {
   #blocked = new Set();
   #ownName = '';
   #queries = 0;
+  #isQuerying = false;
   /** @type {Promise<void> | null} */
   #running = null;
   /** @type {Promise<void> | null} */
@@ -153,6 +154,18 @@ export class RoomList {
     this.changed(room);
   }
 
+  /**
+   * The user has read a room elsewhere. Without a stream, the room's counts are those of the last query, which may be older.
+   * @param {Parameters<Membership['counts']['learn']>[0] & {room: string, read: number}} position
+   */
+  learnPosition(position) {
+    const room = this.all.get(position.room);
+    if (this.#isQuerying && !room?.isStreamed) this.refresh();
+    if (!room || position.read <= room.counts.read) return;
+    room.counts.learn(position);
+    this.changed(room);
+  }
+
   /** Texts that arrived before the page knew the user's display name may mention it. */
   checkOwnName() {
     const { displayName } = this.#connection.profiles.cached(this.#connection.store.user);
@@ -190,7 +203,8 @@ export class RoomList {
     const { store, streams, conversations } = this.#connection;
     const query = this.#queries++;
     const before = new Map([...this.all.values()].map(room => [room, { read: room.counts.read, cursor: room.isStreamed && room.cursor }]));
-    const entries = await this.#query();
+    this.#isQuerying = true;
+    const entries = await this.#query().finally(() => { this.#isQuerying = false; });
     if (this.#connection.client.hasEnded) return;
     const isChat = (/** @type {OwnRoom} */ entry) => addressOf(entry.room).kind !== 'conference';
     const listed = new Map(entries.filter(isChat).map(entry => [this.of(entry.room), entry]));
