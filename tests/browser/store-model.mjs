@@ -130,8 +130,9 @@ class Sequence {
       () => act('notify', isOn ? 'all' : 'none', () => room.setNotify({ level: isOn ? 'all' : 'none' })),
       () => room.markRead(),
       () => {
-        const { id } = this.#pick(store.queue.snapshot.filter(queued => !queued.rejection)) ?? {};
-        for (const cancelled of this.#acts.filter(other => other.id === id)) cancelled.isCancelled = true;
+        const { id, kind, text: edited } = this.#pick(store.queue.snapshot.filter(queued => !queued.rejection)) ?? {};
+        // The edit of a message that was on its way becomes an act with an id of its own.
+        for (const other of this.#acts) other.isCancelled ||= other.id === id || (kind === 'edit' && other.value === edited);
         store.cancel(id);
       },
       () => this.#show(tab, this.#pick(this.rooms)),

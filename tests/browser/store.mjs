@@ -472,6 +472,27 @@ const cases = {
     await shows(list, snapshot => snapshot.rooms[0]?.unread === 0);
   },
 
+  async 'a read position holds although it is confirmed together with the first list'({ bob, key, tab, room, entry, setOnline }) {
+    await bob.say(key, 'second');
+    await until('it is unread', () => entry().unread === 1);
+    await setOnline(false);
+    room.markRead();
+    const held = [];
+    tab.muteAt = ({ cmd }) => {
+      if (cmd === 'rooms') tab.held = held;
+      return false;
+    };
+    tab.link = 'up';
+    const list = watched(tab.reload().rooms);
+    const replyTo = cmd => held.find(({ frame }) => frame.id && frame.id === tab.sent.findLast(sent => sent.cmd === cmd)?.id);
+    await until('both replies have arrived', () => replyTo('rooms') && replyTo('read'));
+
+    tab.held = tab.muteAt = null;
+    for (const { deliver } of held) deliver();
+
+    await shows(list, snapshot => snapshot.rooms[0]?.unread === 0);
+  },
+
   async 'a room shows while its join waits behind another tab'({ key, tab, room, openTab }) {
     tab.setLink('mute');
     room.send('stuck');

@@ -195,7 +195,7 @@ export class Connection {
         if (addressOf(key).kind === 'direct') streams.closed(key);
         else streams.ended(key, { code: 'NotInRoom', message: 'You have left the room.' });
         break;
-      case 'read': if (room) list.markRead(room, fields.seq ?? 0, null); break;
+      case 'read': list.confirmPosition(key, fields.seq ?? 0); break;
       case 'notify': if (room) list.change(room, choiceOf(fields)); break;
       case 'block': list.block(addressOf(key).name, !fields.off); break;
       case 'say':
