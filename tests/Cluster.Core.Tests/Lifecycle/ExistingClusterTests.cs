@@ -181,7 +181,10 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     {
         await using var cluster = new StockCluster(output);
         var host = await cluster.StartAsync(akka => akka.WithChatRooms("chat"), role: "chat");
-        var caller = await cluster.StartAsync(akka => akka.WithChatRooms("chat"));
+        // Other tests can starve this process for seconds. A frame that is too large fails with any timeout.
+        var caller = await cluster.StartAsync(akka =>
+            akka.WithClusterStore(Section(("Limits:AskTimeout", "30s"))).WithChatRooms("chat")
+        );
         await StockCluster.ReadyAsync(host, caller);
         var rooms = caller.GetRequiredService<IChatRooms>();
         await rooms.JoinAsync("lobby", "eve");
