@@ -52,7 +52,7 @@ async function sendCommand(client, queue, entry, signal) {
   try {
     return await run(client, command.kind, room, command.fields, signal);
   } catch (error) {
-    if (isDoneAlready(command, Object(error).code, wasSent) && !await hasLostTarget(client, entry, signal)) return { seq: 0 };
+    if (isDoneAlready(command, Object(error).code, wasSent) && !await hasLostTarget(client, room, command.fields.asOf)) return { seq: 0 };
     throw error;
   }
 }
@@ -60,12 +60,12 @@ async function sendCommand(client, queue, entry, signal) {
 /**
  * A message that a rollback has lost is not gone for good, because a page that has missed its acknowledgement sends it again.
  * @param {ClusterClient} client
- * @param {CommandEntry} entry
- * @param {AbortSignal} signal
+ * @param {string} room
+ * @param {import('./commands.js').Fields['asOf']} asOf
  */
-async function hasLostTarget(client, { room, command: { fields: { asOf } } }, signal) {
+async function hasLostTarget(client, room, asOf) {
   if (!asOf) return false;
-  const { items: [item] } = await run(client, 'history', room, { after: asOf.seq - 1, limit: 1 }, signal);
+  const { items: [item] } = await client.history(room, asOf.seq - 1, 1);
   return !item || (item.seq === asOf.seq && item.at !== asOf.at);
 }
 

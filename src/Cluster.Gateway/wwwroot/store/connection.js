@@ -143,7 +143,13 @@ export class Connection {
         if (this.needsList) list.refresh();
         if (this.#needsBlocked) list.readBlocked();
       },
-      onRead: position => list.learnPosition(position),
+      onRead: position => {
+        const room = list.all.get(position.room);
+        list.doubt(room);
+        if (!room || position.read <= room.counts.read) return;
+        room.counts.learn(position);
+        list.changed(room);
+      },
     };
   }
 
@@ -195,7 +201,10 @@ export class Connection {
         if (addressOf(key).kind === 'direct') streams.closed(key);
         else streams.ended(key, { code: 'NotInRoom', message: 'You have left the room.' });
         break;
-      case 'read': list.confirmPosition(key, fields.seq ?? 0); break;
+      case 'read':
+        list.doubt(room);
+        if (room) list.markRead(room, fields.seq ?? 0, null);
+        break;
       case 'notify': if (room) list.change(room, choiceOf(fields)); break;
       case 'block': list.block(addressOf(key).name, !fields.off); break;
       case 'say':

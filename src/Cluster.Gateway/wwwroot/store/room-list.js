@@ -155,25 +155,10 @@ export class RoomList {
   }
 
   /**
-   * The user has read a room elsewhere.
-   * @param {Parameters<Membership['counts']['learn']>[0] & {room: string, read: number}} position
+   * A room's read position has moved. Without a stream, the room takes the counts of a query under way, which may be older.
+   * @param {Membership} [room]
    */
-  learnPosition(position) {
-    const room = this.#keepPosition(position.room);
-    if (!room || position.read <= room.counts.read) return;
-    room.counts.learn(position);
-    this.changed(room);
-  }
-
-  /**
-   * The server has confirmed a read position of this connection.
-   * @param {string} key
-   * @param {number} seq
-   */
-  confirmPosition(key, seq) {
-    const room = this.#keepPosition(key);
-    if (room) this.markRead(room, seq, null);
-  }
+  doubt(room) { if (this.#isQuerying && !room?.isStreamed) this.refresh(); }
 
   /** Texts that arrived before the page knew the user's display name may mention it. */
   checkOwnName() {
@@ -192,16 +177,6 @@ export class RoomList {
     if (room.isMember && !room.isCurrent) this.#recountLater();
     this.#connection.store.listSignal.raise();
     for (const conversation of this.#connection.conversations.of(room.key)) conversation.update();
-  }
-
-  /**
-   * Returns a room whose read position has moved. Without a stream it takes the counts of a query under way, which may be older.
-   * @param {string} key
-   */
-  #keepPosition(key) {
-    const room = this.all.get(key);
-    if (this.#isQuerying && !room?.isStreamed) this.refresh();
-    return room;
   }
 
   /** @param {string[]} users */

@@ -1,5 +1,8 @@
 // The lines of a room: messages with their texts, files, threads and actions.
 
+// Comments inside the text would be sent to every page, so they stand here.
+// `.picture img.loaded` is gray, so that both black and white show where a picture is transparent.
+// On `.rail`, the actions of a tall message stay in sight.
 export const MESSAGES_CSS = `
 .lines { --_indent: calc(var(--_gap2) + var(--_avatar) + var(--_gap)); }
 .event, .divider { margin: var(--_gap) var(--_gap2); font-size: .8em; color: var(--_muted); text-align: center; overflow-wrap: anywhere; }
@@ -113,7 +116,6 @@ progress { width: 6em; accent-color: var(--_accent); }
 .steps { display: flex; gap: var(--_gap); }
 .viewer .picture { display: grid; place-items: center; min-width: 12em; min-height: 8em; }
 .viewer img { min-width: 1px; min-height: 1px; max-width: 100%; max-height: calc(100dvh - 11em); }
-/* Both black and white show on it, where a picture is transparent. */
 .picture img.loaded { background: #b4b4b4; }
 .viewer .zoom { max-width: 100%; max-height: calc(100dvh - 11em); padding: 0; overflow: auto; border-radius: 0; cursor: zoom-in; }
 .viewer .zoom[aria-pressed=true] { cursor: zoom-out; }
@@ -140,7 +142,6 @@ progress { width: 6em; accent-color: var(--_accent); }
   .message[data-seq]:not(.found):hover { background: color-mix(in srgb, var(--_text) 3%, transparent); }
 }
 .rail { display: contents; }
-/* On it, the actions of a tall message stay in sight. */
 @media not (pointer: coarse) {
   .rail { position: absolute; inset: -1.1em var(--_gap2) 0; display: flex; align-items: start; justify-content: end; pointer-events: none; }
   .own .rail { justify-content: start; }
