@@ -15,7 +15,7 @@
 set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")" || exit 2
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_UI_LANGUAGE=en CI=true
-export RunAnalyzers=false # They would more than double each build, so tests/lint.sh runs them once.
+export RunAnalyzers=false # They more than double a build. The variable Lint overrides this, and the system tests set it.
 export DOTNET_TieredPGO=0 # The SDK's programs end before profiling themselves would pay.
 export DOTNET_EnableWriteXorExecute=0 # With it, each method that the JIT compiles costs system calls.
 . tests/steps.sh
@@ -51,7 +51,7 @@ prepare_system() { # groups of tests/install.sh
 
 set_clock() { # Only once all is installed and restored: package servers' certificates would seem to have expired.
   [ -n "$ahead" ] && [ -z "${WALL_CLOCK:-}" ] || return 0
-  "$(command -v cc || echo tcc)" -shared -fPIC -nostdlib -w -o "$logs/clock.so" classic/tests/Cluster.MultiNode.Tests/Nemesis/wallclock.c ||
+  "$(command -v cc || echo tcc)" -shared -fPIC -nostdlib -w -o "$logs/clock.so" tests/Cluster.MultiNode.Tests/Nemesis/wallclock.c ||
     fail "the clock's library does not compile."
   perl -e 'print pack "q", $ARGV[0] * 86400' "$ahead" >"$logs/clock"
   chmod a+rx "$logs" "$logs"/clock*
@@ -59,24 +59,18 @@ set_clock() { # Only once all is installed and restored: package servers' certif
   say "It is now $(date +%F)"
 }
 
-# Core keeps the cores busy. The other projects mostly wait for timers and processes, so they run beside it.
+# Most tests wait for timers and processes much of the time, so the projects run side by side.
 first_tier() {
-  local name
+  local name core others
   say "The first tier's tests"
+  use_memory_for_files
   start_tests Core Needs=None 5 &
-  local core=$!
-  for name in Design Client SignalR; do start_tests $name Needs=None 2; done &
-  local small=$!
-  for name in MultiNode Gateway; do start_tests $name Needs=None 3; done
-  wait $core $small
+  core=$!
+  for name in Gateway MultiNode; do start_tests $name Needs=None 2; done &
+  others=$!
+  for name in Design Client SignalR; do start_tests $name Needs=None 2; done
+  wait $core $others
   for name in Design Client SignalR Gateway Core MultiNode; do count_tests $name; done
-}
-
-# The former engine is frozen: its own tests run only where it differs from the tree that passed them last.
-classic_tests() {
-  [ "$(git rev-parse -q --verify HEAD:classic 2>/dev/null)" = "$(cat tests/classic.passed)" ] && git diff --quiet HEAD -- classic && return
-  say "The former engine has changed: its own tests"
-  classic/test.sh || fail "classic/test.sh failed. Once it passes, record its tree: git rev-parse HEAD:classic > tests/classic.passed"
 }
 
 system_tier() {
@@ -87,8 +81,8 @@ system_tier() {
   say "The browser SDK"
   run_script tests/browser/run.sh $browser
   set_clock
-  say "What released builds promised"
-  run_script promise/run.sh
+  say "The data of all releases"
+  run_script tests/releases/run.sh
   say "The README's server and the examples, from the packages"
   run_script tests/packages/run.sh $browser
   say "One benchmark, once and small; --long runs all"
@@ -123,8 +117,9 @@ the packed examples, real time limits, and the linters."
     ;;
   system | all)
     prepare_system faults system s3 upgrade $media
-    classic_tests
+    export Lint=true
     build ActorCluster.sln
+    unset Lint
     system_tier
     [ "$tier" = system ] || first_tier
     finish
@@ -133,7 +128,7 @@ the packed examples, real time limits, and the linters."
     minutes_max=90
     prepare_system faults system long s3 upgrade media kubernetes
     build ActorCluster.sln
-    for name in Gateway Core MultiNode Media; do run_tests $name Duration=long; done
+    for name in Client Gateway Core MultiNode Media; do run_tests $name Duration=long; done
     say "The README in a fresh clone, the template, Aspire and Blazor WebAssembly"
     run_script tests/packages/run.sh --long
     say "A removal of 10,000 messages, while a node is killed"

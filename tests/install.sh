@@ -47,7 +47,8 @@ for group; do
     media)
       need procps "a test sets a network namespace's ports with it" sysctl
       need janus "it is the media server of conferences" janus
-      need chromium "pages and conferences are tested in it" chromium
+      need chromium "conferences are tested in it" chromium
+      need chromium-headless-shell "pages are tested in it" chromium-headless-shell
       need iproute2 "tests make network namespaces" ip
       ;;
     long)

@@ -4,8 +4,8 @@
 passed=0 failed=0
 minutes_max=30 # For the tests of one project.
 logs=$(mktemp -d) || exit 2
-background=""
-trap '[ -z "$background" ] || kill $background 2>/dev/null; rm -rf "$logs"' EXIT
+background="" memory=""
+trap '[ -z "$background" ] || kill $background 2>/dev/null; rm -rf "$logs" "$memory"' EXIT
 
 step="" step_began=0
 # Begins a step, and prints the time of the one before it.
@@ -22,10 +22,17 @@ build() { # the solution, or a filter of it
   dotnet build "$1" -c Release --no-restore -v quiet --nologo -p:ShouldUnsetParentConfigurationAndPlatform=false || fail "the build failed."
 }
 
+# These tests commit thousands of times, and none is about the disk. A container's /dev/shm may be too small.
+use_memory_for_files() {
+  [ -w /dev/shm ] && [ "$(df -Pk /dev/shm | awk 'NR == 2 {print $4}')" -gt 2000000 ] || return 0
+  memory=$(mktemp -d /dev/shm/actorcluster-XXXXXX) && export TMPDIR=$memory
+}
+
 # Leaves the tests' output in a log, so that it can run in the background.
 start_tests() { # project, filter, tests at a time for each core
   local began=$SECONDS first=()
-  [ "$2" != Needs=None ] || first=(-e ACTORCLUSTER_TEST_TIER=first)
+  # With 256 MB (in hex) between collections, most nodes are gone before the garbage collector would copy them.
+  [ "$2" != Needs=None ] || first=(-e ACTORCLUSTER_TEST_TIER=first -e DOTNET_GCgen0size=10000000)
   dotnet test "tests/Cluster.$1.Tests/bin/Release/net11.0/Cluster.$1.Tests.dll" --nologo --logger "console;verbosity=normal" --filter "$2" \
     ${first[@]+"${first[@]}"} -- RunConfiguration.TestSessionTimeout=$((minutes_max * 60000)) "xUnit.MaxParallelThreads=${3:-2}x" 2>&1 |
     tr -d '\r' >"$logs/$1"

@@ -32,7 +32,7 @@ internal sealed record BenchOptions(
     public const string Usage =
         "dotnet run -c Release --project bench/Cluster.Bench -- NAME [--rooms N=512] [--callers N=512] [--seconds S=3] "
         + "[--runs R=5] [--warm-up S] [--nodes 3] [--kill K] [--awake N] [--shape small|medium|large] [--connections N=100000] "
-        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--released] [--by-presence] [--inbox] [--statements] "
+        + "[--megabytes N=2048] [--messages N] [--users N] [--unread N] [--inbox] [--statements] "
         + "[--server FILE] [--no-index] [--peer] [--alone] [--postgres] [--input FILE] [--json]";
 
     /// <summary>The rooms of a row that has WebSocket clients.</summary>
@@ -57,12 +57,6 @@ internal sealed record BenchOptions(
 
     /// <summary>The unread messages of each room there; null for their own number.</summary>
     public int? Unread { get; init; }
-
-    /// <summary>Their clients act as the chat page of 0.2.1.</summary>
-    public bool Released { get; init; }
-
-    /// <summary>The clients of <c>silence</c> check their link as the browsers of 0.4.0 do.</summary>
-    public bool ByPresence { get; init; }
 
     /// <summary>The rows <c>chat*</c> and <c>backplane</c> leave out the other system.</summary>
     public bool Alone { get; init; }
@@ -111,11 +105,9 @@ internal sealed record BenchOptions(
                 "--megabytes" => options with { Megabytes = Number(argument, Value(), 1, 65_536) },
                 "--users" => options with { Users = Number(argument, Value(), 20, 100_000) },
                 "--unread" => options with { Unread = Number(argument, Value(), 0, 10_000) },
-                "--by-presence" => options with { ByPresence = true },
                 "--alone" => options with { Alone = true },
                 "--statements" => options with { Statements = true },
                 "--inbox" => options with { Inbox = true },
-                "--released" => options with { Released = true },
                 "--server" => options with { Server = Existing(Value()) },
                 "--no-index" => options with { Settings = ["--Cluster:Search:Index=false"] },
                 "--peer" => options with { Peer = true },

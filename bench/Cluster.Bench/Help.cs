@@ -48,7 +48,6 @@ internal static class Help
               --users N    2,000 by default; half have a second device, on another node, that shows no room
               --unread N   unread messages in each room at the start, 10 by default; one in twenty has a mention
               --kill K     the node to kill; by default the one that started last
-              --released   the clients act as the page of 0.2.1
               --inbox      receipts are on, and a webhook gets the notices of mentions
               --statements with --postgres, print the costliest statements of each run with pages, and of the return
 
@@ -99,7 +98,6 @@ internal static class Help
             for --runs times --seconds. Use --warm-up 60 or more, so that the JIT compiler has mostly finished.
 
               --users N       2,000 by default, which have 3,000 pages
-              --by-presence   they check their links as the browsers of 0.4.0 do
             """,
         ["overload"] = """
             Measures the capacity of three nodes on SQLite, and then sends at twice that rate without waiting for

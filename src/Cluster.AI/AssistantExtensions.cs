@@ -59,8 +59,11 @@ public static class AssistantExtensions
         node.Get<JobsFeature>().Parts.Add(all[user].Lane);
 
         // All assistants share one feed handler and one kind of job, so only the first one registers them.
-        return all.Count > 1
-            ? akka
-            : akka.WithFeedHandler<QuestionFinder>("assistants").WithJob<AnswerJob>(AnswerJob.Kind);
+        if (all.Count > 1)
+            return akka;
+
+        // A user waits for an answer, so one that comes hours later is of no use.
+        return akka.WithFeedHandler<QuestionFinder>("assistants")
+            .WithRetriedJob<AnswerJob>(new() { Attempts = 3 }, AnswerJob.Kind);
     }
 }

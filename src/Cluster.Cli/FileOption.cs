@@ -53,24 +53,15 @@ internal static class FileOption
 
     /// <summary>Checks that the database has the tables for file stores.</summary>
     /// <exception cref="RejectionException">The database has no tables for file stores.</exception>
-    public static async Task RequireTablesAsync(StoreAddress store)
-    {
-        try
+    public static Task RequireTablesAsync(StoreAddress store) => StoreOption.ReadAsync(store, async view =>
         {
-            var tables = await StoreOption.ReadAsync(store, view => Task.FromResult(view.Tables)).ConfigureAwait(false);
-            if (!tables.Contains(FileTables.ObjectsName))
-                throw new RejectionException(
+            await view.RejectTooOldNodesAsync().ConfigureAwait(false);
+            return view.Tables.Contains(FileTables.ObjectsName)
+                ? true
+                : throw new RejectionException(
                     "no node of this version has used the database yet. Update the nodes first."
                 );
-        }
-        catch (ClassicStoreException)
-        {
-            throw new RejectionException(
-                $"no node of the Akka.NET engine has used {StoreLocation.Describe(store)}. "
-                    + "Specify the cluster's database."
-            );
-        }
-    }
+        });
 
     private static string? ReadSecretFromEnvironment() =>
         Environment.GetEnvironmentVariable("Cluster__SecretFile") is { Length: > 0 } file

@@ -201,12 +201,12 @@ internal sealed class NodeClient(ParseResult parseResult)
     {
         var secretFile = parseResult.GetValue(SecretFile) ?? Environment.GetEnvironmentVariable("Cluster__SecretFile");
         if (secretFile is { Length: > 0 })
-            return ForeignFile.Read(secretFile).Text;
+            return TextFile.Read(secretFile);
         if (Environment.GetEnvironmentVariable("Cluster__Secret") is { Length: > 0 } secret)
             return secret;
         var defaultFile = Path.Combine(Environment.GetEnvironmentVariable("Cluster__Data") ?? "data", "secret");
         return File.Exists(defaultFile)
-            ? ForeignFile.Read(defaultFile).Text
+            ? TextFile.Read(defaultFile)
             : throw new RejectionException(
                 "the cluster's secret is needed for a token: set Cluster__Secret, or give --secret-file FILE."
             );

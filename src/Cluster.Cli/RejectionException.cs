@@ -1,10 +1,8 @@
 namespace ActorCluster.Cli;
 
 /// <summary>The tool rejects the request. The message is one line that includes the fix.</summary>
-internal sealed class RejectionException(string message, Exception? cause = null) : Exception(message, cause);
+internal class RejectionException(string message, Exception? cause = null) : Exception(message, cause);
 
-/// <summary>
-/// The database has none of the current engine's tables, so it may belong to the earlier, classic engine. The command
-/// is passed to <see cref="ClassicTool"/>, which either handles that database or reports that it cannot.
-/// </summary>
-internal sealed class ClassicStoreException : Exception;
+/// <summary>The database has no tables of a cluster, which only an import of history can work with.</summary>
+internal sealed class UnusedDatabaseException(string location)
+    : RejectionException($"no node has used {location}. Specify the cluster's database.");

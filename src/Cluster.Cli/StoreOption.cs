@@ -3,6 +3,7 @@ using System.Data;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Cli;
@@ -37,9 +38,8 @@ internal static class StoreOption
     }
 
     /// <summary>Runs a callback on a read-only snapshot of the database.</summary>
-    /// <exception cref="RejectionException">The database cannot be read, or is only partly restored.</exception>
-    /// <exception cref="ClassicStoreException">
-    /// The database has none of the current engine's tables, so it may belong to the earlier, classic engine.
+    /// <exception cref="RejectionException">
+    /// The database cannot be read, is only partly restored, or unused.
     /// </exception>
     public static async Task<T> ReadAsync<T>(StoreAddress store, Func<StoreView, Task<T>> read)
     {
@@ -56,9 +56,11 @@ internal static class StoreOption
             var tables = await Migrations.TablesAsync(db, store).ConfigureAwait(false);
             if (tables.Contains(StorePreparation.RestoreMarkerTable))
                 throw new RejectionException(StorePreparation.DescribeIncompleteRestore(store));
-            return tables.Overlaps(["ac_cluster", "ac_lease"])
-                ? await read(new StoreView(db, store, tables)).ConfigureAwait(false)
-                : throw new ClassicStoreException();
+            if (tables.Overlaps(["ac_cluster", "ac_lease"]))
+                return await read(new StoreView(db, store, tables)).ConfigureAwait(false);
+            throw await TakeOver.DescribePendingAsync(db, store).ConfigureAwait(false) is { } pending
+                ? new RejectionException(pending)
+                : new UnusedDatabaseException(StoreLocation.Describe(store));
         }
         catch (Exception cause) when (StoreUnavailableException.IsCause(cause))
         {

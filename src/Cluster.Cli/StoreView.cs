@@ -38,6 +38,14 @@ internal sealed record StoreView(StoreSession Db, StoreAddress Address, IReadOnl
         return running;
     }
 
+    /// <summary>Checks that no running node would misread what the tool writes.</summary>
+    /// <exception cref="RejectionException">Such a node runs.</exception>
+    public async Task RejectTooOldNodesAsync()
+    {
+        if (await TooOldNodes.FindRunningAsync(Db, Address).ConfigureAwait(false) is { } refusal)
+            throw new RejectionException(refusal);
+    }
+
     /// <summary>Returns the problems that the diagnostics of running nodes have recorded in the database.</summary>
     public async Task<List<Finding>> FindingsAsync()
     {

@@ -33,8 +33,6 @@ internal static class Tool
     {
         try
         {
-            if (ClassicTool.Handles(args))
-                return await ClassicTool.RunAsync(args).ConfigureAwait(false);
             var parsed = Root.Parse(
                 args is ["help", ..] ? ["--help"] : args,
                 new ParserConfiguration { ResponseFileTokenReplacer = null }
@@ -62,10 +60,6 @@ internal static class Tool
                     }
                 )
                 .ConfigureAwait(false);
-        }
-        catch (ClassicStoreException)
-        {
-            return await ClassicTool.RunAsync(args).ConfigureAwait(false);
         }
         catch (UnfinishedException unfinished)
         {
@@ -119,10 +113,7 @@ internal static class Tool
         ];
         foreach (var verb in NodeVerbs.Create().Concat(others))
             root.Add(verb);
-        foreach (var (name, description) in ClassicTool.Verbs)
-            root.Add(new Command(name, $"Classic engine: {description}"));
         root.Add(Output.Json);
-        root.Add(ClassicTool.Flag);
         return root;
     }
 

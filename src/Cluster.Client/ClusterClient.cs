@@ -326,7 +326,7 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <summary>
     /// Works like <see cref="JoinNewestAsync"/> for a chat room of the user's list, but never makes the user a member.
-    /// So it cannot undo a leave on another device. A server before 0.4.0 treats it as a join.
+    /// So it cannot undo a leave on another device.
     /// </summary>
     /// <inheritdoc cref="JoinNewestAsync" path="/param|/returns" />
     /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotInRoom"/>.</exception>
@@ -481,7 +481,7 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <summary>
     /// Pins a message. This is allowed for moderators and owners, and for both users of a direct conversation. A room
-    /// keeps its 50 newest pins.
+    /// can have 50 pins.
     /// </summary>
     /// <returns>The sequence number of the change; 0 if nothing changed.</returns>
     /// <exception cref="CommandRefusedException">
@@ -627,8 +627,7 @@ public sealed class ClusterClient : IAsyncDisposable
     ) => _queries.HistoryBeforeAsync(room, before, limit, cancel);
 
     /// <summary>
-    /// Reads up to 100 of the newest messages before an item, without the other items, such as joins. Servers older
-    /// than release 0.3.0 do not filter, and return items of all kinds.
+    /// Reads up to 100 of the newest messages before an item, without the other items, such as joins.
     /// </summary>
     /// <inheritdoc cref="HistoryBeforeAsync" path="/*[not(self::summary)]" />
     public Task<HistoryPage> MessagesBeforeAsync(
@@ -814,9 +813,6 @@ public sealed class ClusterClient : IAsyncDisposable
     /// </summary>
     /// <param name="room">The room on screen; null for none.</param>
     /// <param name="cancel">Stops only the wait.</param>
-    /// <exception cref="CommandRefusedException">
-    /// <see cref="ErrorCodes.BadCommand"/> from a server older than release 0.3.0, which lacks this command.
-    /// </exception>
     public Task FocusAsync(string? room, CancellationToken cancel = default) => _activity.FocusAsync(room, cancel);
 
     /// <summary>Sets the user's status on all their devices.</summary>

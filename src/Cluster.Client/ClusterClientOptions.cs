@@ -99,8 +99,7 @@ public sealed record ClusterClientOptions
 
     /// <summary>
     /// Whether reading on another device raises <see cref="ClusterClient.ReadElsewhere"/> immediately, instead of
-    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default. Servers older than release 0.3.0 ignore
-    /// this option.
+    /// <see cref="ClusterClient.RoomsChanged"/> within 5 s. False by default.
     /// </summary>
     public bool Reads { get; init; }
 

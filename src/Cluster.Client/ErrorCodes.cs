@@ -165,6 +165,9 @@ public static class ErrorCodes
     /// <summary>A message can have 10 kinds of reaction, with 100 users each.</summary>
     public const string TooManyReactions = "TooManyReactions";
 
+    /// <summary>A room can have 50 pinned messages.</summary>
+    public const string TooManyPins = "TooManyPins";
+
     /// <summary>
     /// A filter of the application rejected the message or edit. The error's message is the filter's reason.
     /// </summary>

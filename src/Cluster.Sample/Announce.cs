@@ -15,11 +15,11 @@ internal sealed class Announce(IChatRooms rooms) : IJob
     public async Task<string> RunAsync(JobRun run, CancellationToken stop)
     {
         if (run.Input.Split(':', 2, StringSplitOptions.TrimEntries) is not [var room, var text])
-            throw new FormatException("Give ROOM: TEXT as input.");
+            throw new PermanentJobException("Give ROOM: TEXT as input.");
         await rooms.JoinAsync(room, Author, stop);
         var result = await rooms.SayAsync(room, Author, text, once: run.Id, stop);
         return result.Refusal == RoomRefusal.None
             ? $"message {result.Seq}"
-            : throw new InvalidOperationException($"The room rejected the message: {result.Refusal}.");
+            : throw new PermanentJobException($"The room rejected the message: {result.Refusal}.");
     }
 }

@@ -6,8 +6,9 @@ using Akka.Hosting;
 namespace ActorCluster.Sample;
 
 /// <summary>
-/// Registers the <see cref="Beacon"/> controller if it is configured, and maps the routes for operators: draining a
-/// node, moving a controller, and the control centre. These routes require the admin role.
+/// Registers the <see cref="Beacon"/> controller if it is configured, and maps the routes for operators: the status,
+/// draining a node, moving a controller, and the control centre. They require the admin role, except for the status in
+/// a trial.
 /// </summary>
 internal static class OperatorSetup
 {
@@ -26,6 +27,9 @@ internal static class OperatorSetup
     public static void MapOperators(this WebApplication app)
     {
         app.UseAuthorization();
+        var status = app.MapClusterStatus();
+        if (!app.Services.GetRequiredService<ProxySignIn>().IsTrial)
+            status.RequireAuthorization(OperatorsPolicy);
         app.MapClusterDrain(OperatorsPolicy);
         app.MapClusterSwitch(OperatorsPolicy);
         app.MapClusterCentre(OperatorsPolicy);

@@ -47,6 +47,7 @@ static WebApplication Build(string[] args)
     builder.Services.AddClusterGateway();
     builder.Services.Configure<ClusterGatewayOptions>(gateway =>
     {
+        gateway.UserIdClaim = ClusterGatewayOptions.IdentityName; // Account names are unique, and never change.
         gateway.ListsPublicRooms = true;
         gateway.AllowsGuests = SignInOptions.From(builder.Configuration).Guests;
         gateway.CentreLinks["Chat"] = "./";
@@ -69,7 +70,7 @@ static WebApplication Build(string[] args)
             {
                 defaults.Data = data;
                 defaults.Node.Name = "node1";
-                defaults.Inbox.ReplyNotices = defaults.Inbox.Reports = defaults.Inbox.BlocksHide = true;
+                defaults.Inbox.Reports = true;
                 defaults.Node.Clients =
                     builder.Configuration["Cluster:PublicUrl"]?.Trim() is { } url && NodeOptions.IsWebUrl(url)
                         ? url
@@ -101,7 +102,6 @@ static WebApplication Build(string[] args)
     app.MapClusterGateway("/ws");
     app.MapClusterApi();
     app.MapClusterHealth();
-    app.MapClusterStatus();
     app.MapOperators();
     AccountRoutes.Map(app);
     return app;

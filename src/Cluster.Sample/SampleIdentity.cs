@@ -1,17 +1,32 @@
 using System.Net;
+using ActorCluster.Common;
+using ActorCluster.Hosting;
 using ActorCluster.Sample.SignIn;
 
 namespace ActorCluster.Sample;
 
 /// <summary>
 /// Identifies a user without sign-in, from the query parameter <c>?user=</c>. The parameter is trusted only in a
-/// request from this machine to <c>localhost</c> or a loopback address. <c>?user=operator</c> is an admin.
+/// trial, in a request from this machine to <c>localhost</c> or a loopback address. <c>?user=operator</c> is an admin.
 /// </summary>
 internal static class SampleIdentity
 {
     public const string AuthenticationType = "query";
 
+    public const string TrialKey = "TrustThisMachine";
+
     private const string Operator = "operator";
+
+    /// <summary>
+    /// Returns whether this is a trial, in which a request from this machine needs no sign-in. Elsewhere nothing is
+    /// trusted, because a proxy on this machine that adds no header makes every request look local.
+    /// </summary>
+    /// <exception cref="ClusterStartException">The setting is neither true nor false.</exception>
+    public static bool IsTrial(IConfiguration configuration, IHostEnvironment environment) =>
+        configuration[TrialKey]?.Trim() is { Length: > 0 } value
+            ? TypedValues.ParseBoolean(value)
+                ?? throw new ClusterStartException($"{TrialKey} is '{value}'; give true or false.")
+            : environment.IsDevelopment();
 
     public static Task FromQueryOnLoopback(HttpContext context, RequestDelegate next)
     {

@@ -3,10 +3,7 @@ namespace ActorCluster.Sample;
 /// <summary>Serves the pages and their files, so that a browser uses no outdated copy after an upgrade.</summary>
 internal static class SamplePages
 {
-    /// <summary>
-    /// The path below which the pages load their files. Versions up to 0.3.0 served those from the root without
-    /// <c>Cache-Control</c>, so a browser may reuse its copies of those URLs without asking.
-    /// </summary>
+    /// <summary>The path below which the pages load their files.</summary>
     private const string Assets = "/assets";
 
     public static void UsePages(this WebApplication app)

@@ -27,7 +27,7 @@ internal static class SampleSecret
         {
             try
             {
-                Directory.CreateDirectory(dataFolder);
+                PrivateFolder.Create(dataFolder);
                 if (!File.Exists(path))
                     Create(path);
                 return SharedFile.ReadAllText(path);

@@ -15,6 +15,7 @@ internal static class Usage
           --Cluster:Store:Postgres TEXT  the database of nodes on several machines; else SQLite in the data folder
           --Cluster:SecretFile FILE      holds the secret that all nodes share
           --Metrics:SecretFile FILE      holds the bearer token of /metrics, which is off without one
+          --TrustThisMachine true        accepts ?user=NAME from this machine, as in Development
 
         Settings also come from appsettings.json and the environment (Cluster__Node__Name).
         docs/reference/settings.md lists them all.

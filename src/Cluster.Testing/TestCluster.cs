@@ -13,7 +13,7 @@ namespace ActorCluster.Testing;
 
 /// <summary>
 /// Runs real nodes with rooms and presence in the test process. They are linked over loopback, and share a temporary
-/// SQLite file. Timings are the same as in production.
+/// SQLite file. Timings are the same as in production, but a controller has a minute to stop after its term.
 /// </summary>
 /// <param name="output">Receives the nodes' log at the end.</param>
 public class TestCluster(ITestOutputHelper? output = null) : IAsyncDisposable

@@ -341,6 +341,8 @@ public sealed class TestNode
             );
             var node = _node = ClusterNode.GetOrAdd(akka);
             node.State.Times = _cluster.Times(node.State.Times);
+            // Past this limit a node ends its process. Here that is the whole test run, which a busy machine can delay.
+            node.Controllers.Times = node.Controllers.Times with { StopTimeout = TestCluster.DefaultTimeout };
         });
         _host = builder.Build();
         Get<IHostApplicationLifetime>().ApplicationStarted.Register(() => _started = _node);

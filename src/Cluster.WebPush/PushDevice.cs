@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text;
+using ActorCluster.Gateway;
 
 namespace ActorCluster.WebPush;
 
@@ -38,15 +39,7 @@ internal sealed record PushDevice(string Endpoint, string P256dh, string Auth, s
         foreach (var field in (string[])[Endpoint, P256dh, Auth, Origin])
             writer.Write(field);
 
-        // These copies lack an identity's bootstrap context, which may be an access token.
-        new ClaimsPrincipal(
-            Principal.Identities.Select(identity => new ClaimsIdentity(
-                identity.Claims,
-                identity.AuthenticationType,
-                identity.NameClaimType,
-                identity.RoleClaimType
-            ))
-        ).WriteTo(writer);
+        StoredPrincipal.Write(writer, Principal);
         writer.Write(EndsUnnoticed);
         return Convert.ToBase64String(bytes.ToArray());
     }

@@ -56,7 +56,7 @@ internal sealed class PushKeys(NodeState node, IGatewayNode gateway, ILogger<Pus
 
             // If two nodes do this at once, both then read the first one's key.
             await WriteAsync(
-                    $"INSERT INTO {table} VALUES(@number, @data) ON CONFLICT DO NOTHING",
+                    $"INSERT INTO {table}(number, data) VALUES(@number, @data) ON CONFLICT DO NOTHING",
                     rows.Count + 1,
                     box.Encrypt(Generate())
                 )

@@ -1,4 +1,5 @@
 using System.Net;
+using ActorCluster.Common;
 
 namespace ActorCluster.WebPush;
 
@@ -39,7 +40,7 @@ internal readonly record struct PushOutcome(PushResult Result, string Reason = "
     /// </summary>
     public TimeSpan PauseAfter(int earlierAttempts)
     {
-        var backOff = Math.Min(5 * Math.Pow(2, earlierAttempts), 3_600);
-        return TimeSpan.FromSeconds(Math.Clamp(RetryAfter.TotalSeconds, backOff, Lifetime.TotalSeconds));
+        var backOff = new Backoff(TimeSpan.FromSeconds(5), TimeSpan.FromHours(1)).After(earlierAttempts);
+        return TimeSpan.FromSeconds(Math.Clamp(RetryAfter.TotalSeconds, backOff.TotalSeconds, Lifetime.TotalSeconds));
     }
 }

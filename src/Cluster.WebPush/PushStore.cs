@@ -66,7 +66,8 @@ internal sealed class PushStore(NodeState node) : INoticeAudience
             ),
             new(
                 $"""
-                INSERT INTO {_devices} SELECT @id, @user, @service, @key, @data, @until, @admin
+                INSERT INTO {_devices}(id, user_name, service, key_number, data, keep_until, is_admin)
+                SELECT @id, @user, @service, @key, @data, @until, @admin
                 WHERE (SELECT count(*) FROM {_devices} WHERE user_name = @user) < {DevicesMax}
                 ON CONFLICT (id) DO UPDATE SET user_name = @user, data = @data, keep_until = @until, is_admin = @admin
                 """,
@@ -125,7 +126,8 @@ internal sealed class PushStore(NodeState node) : INoticeAudience
             cancel,
             new StoreStatement(
                 $"""
-                INSERT INTO {_waiting} SELECT user_name, id, @room, @seq, @at, @now, 0 FROM {_devices}
+                INSERT INTO {_waiting}(user_name, device, room, seq, at, due, attempts)
+                SELECT user_name, id, @room, @seq, @at, @now, 0 FROM {_devices}
                 WHERE user_name = @user
                 ON CONFLICT (user_name, device, room) DO UPDATE SET seq = @seq, at = @at
                 """,
@@ -143,7 +145,8 @@ internal sealed class PushStore(NodeState node) : INoticeAudience
             cancel,
             new StoreStatement(
                 $"""
-                INSERT INTO {_waiting} SELECT user_name, id, '', @id, @at, @due, 0 FROM {_devices}
+                INSERT INTO {_waiting}(user_name, device, room, seq, at, due, attempts)
+                SELECT user_name, id, '', @id, @at, @due, 0 FROM {_devices}
                 WHERE (is_admin = 1 OR {_sql.Among("user_name", "moderators")}) AND user_name <> @reporter
                 ON CONFLICT DO NOTHING
                 """,

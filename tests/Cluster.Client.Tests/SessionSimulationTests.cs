@@ -7,9 +7,16 @@ public class SessionSimulationTests
     /// wrong.
     /// </remarks>
     [Fact]
-    public void No_message_is_lost_repeated_or_reordered_whatever_breaks()
+    public void No_message_is_lost_repeated_or_reordered_whatever_breaks() => Simulate(seeds: 60);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public void That_holds_for_many_seeds() => Simulate(seeds: 400);
+
+    private static void Simulate(int seeds)
     {
-        for (var seed = 1; seed <= 400; seed++)
+        for (var seed = 1; seed <= seeds; seed++)
         {
             var simulation = new SessionSimulation(seed);
             try

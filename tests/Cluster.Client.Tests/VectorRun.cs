@@ -74,6 +74,17 @@ internal sealed class VectorRun(JsonObject script)
         return found;
     }
 
+    /// <summary>The scripts are for every client, and only some say what they have seen when they leave.</summary>
+    private static JsonObject WithoutOptions(JsonObject frame)
+    {
+        if ((string?)frame["cmd"] == "leave")
+        {
+            frame.Remove("seenSeq");
+            frame.Remove("seenAt");
+        }
+        return frame;
+    }
+
     private JsonObject Dial()
     {
         var next = _session.NextHost();
@@ -142,7 +153,7 @@ internal sealed class VectorRun(JsonObject script)
         switch (effect)
         {
             case ClientEffect.Send(var frame):
-                return new() { ["send"] = JsonNode.Parse(frame) };
+                return new() { ["send"] = WithoutOptions(JsonNode.Parse(frame)!.AsObject()) };
             case ClientEffect.Reset(var command):
                 return new() { ["done"] = _names[command], ["reset"] = true };
             case ClientEffect.Deliver(var items):

@@ -71,8 +71,12 @@ function advance(state, ms, effects) {
   state.now = until;
 }
 
+/** The scripts are for every client, and only some say what they have seen when they leave. */
+const withoutOptions = frame =>
+  Object.fromEntries(Object.entries(frame).filter(([name]) => frame.cmd !== 'leave' || !name.startsWith('seen')));
+
 function told(state, effect) {
-  if (effect.send) return { send: effect.send };
+  if (effect.send) return { send: withoutOptions(effect.send) };
   if (effect.reset) return { done: state.names.get(effect.reset), reset: true };
   if (effect.deliver) return { items: { ...where(effect.deliver.room), items: effect.deliver.items.map(plain) } };
   if (effect.endRoom) return { ended: { ...where(effect.endRoom.room), code: effect.endRoom.code } };

@@ -28,7 +28,7 @@ public sealed class PlacementTests(ITestOutputHelper output) : ThreeNodes(output
 
         async Task<string> MeetAsync(string conference, int participants)
         {
-            await conferences.ScheduleAsync(conference, "user0", new() { Expected = participants });
+            await conferences.ScheduleAsync(conference, "user0", new() { Expected = participants, HasLobby = false });
             for (var user = 0; user < participants; user++)
                 await conferences.JoinAsync(conference, $"user{user}");
             _ = conferences

@@ -9,18 +9,22 @@ namespace ActorCluster.Gateway.Tests;
 /// A type may use only the layers before its own. Its layer is its folder, because public types keep their released
 /// namespaces.
 /// </summary>
+[Trait(Needs.Name, Needs.Time)]
 public sealed partial class LayerTests
 {
     private static readonly string[] s_layers =
     [
-        .. Of("Runtime", "Common Storage Events Membership Background Links Leases Standalone Controllers Lifecycle"),
+        .. Of(
+            "Runtime",
+            "Common Upgrades Storage Events Membership Background Links Leases Standalone Controllers Lifecycle"
+        ),
         .. Of(
             "Core",
             "Persistence Sharding Entities Files Rooms Search Presence Chat Media Placement Conferences Commands Jobs Hooks"
         ),
         .. Of(
             "Core",
-            "Effects Notifications Backups Import Feed Legacy UserData Reports History Diagnostics Admin Setup"
+            "Effects Notifications Backups Import Feed Upgrades UserData Reports History Diagnostics Admin Setup"
         ),
         .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Hubs Admin Identity Endpoints"),
         .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),

@@ -85,7 +85,7 @@ public sealed class ManualTests
     [Fact]
     public void Every_relative_link_leads_to_a_file_and_heading()
     {
-        string[] pages = [.. s_manual, "CHANGELOG.md", "CONTRIBUTING.md", "promise/README.md"];
+        string[] pages = [.. s_manual, "CHANGELOG.md", "CONTRIBUTING.md", "tests/releases/README.md"];
         var links = pages
             .SelectMany(page => Find(Prose(page), @"\]\((?!\w+:)([^)\s]+)\)").Select(link => (Page: page, Link: link)))
             .ToList();

@@ -51,7 +51,7 @@ internal sealed class TestNode : IAsyncDisposable
         if (policy is not null)
             builder
                 .Services.AddSingleton(policy)
-                .AddSingleton(new OptionsFeature(null!, new ClusterOptions(), "Cluster", []));
+                .AddSingleton(new OptionsFeature(null!, new ClusterOptions(), "Cluster"));
         var app = builder.Build();
         app.UseWebSockets();
         app.Use(

@@ -101,7 +101,7 @@ internal sealed class BenchPages
         await page.AddInitScriptAsync(
             "WebSocket = class extends WebSocket { constructor(...all) { super(...all); window.socket = this; } };"
         );
-        using var bench = new Device(PageKind.Present, "bench", ["bench"], [node], 0) { Sent = _ofBench.Enqueue };
+        using var bench = new Device("bench", ["bench"], [node], 0) { Sent = _ofBench.Enqueue };
 
         await page.GotoAsync($"{node}?user=browser");
         bench.Start();

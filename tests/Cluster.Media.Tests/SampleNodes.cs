@@ -107,6 +107,7 @@ internal sealed class SampleNodes : IAsyncDisposable
             .. wrapper,
             "dotnet",
             Path.Combine(AppContext.BaseDirectory, "Cluster.Sample.dll"),
+            "--TrustThisMachine=true",
             "--urls",
             UrlOf(node),
             "--Cluster:Node:Name",

@@ -52,7 +52,7 @@ public sealed class BackplaneTests(ITestOutputHelper output)
         server.Start();
 
         await cluster[0].StartAsync();
-        await cluster[0].ReadyAsync(s_limit);
+        await cluster[0].ReadyAsync();
         await using var returned = await Speaker.JoinAsync(cluster[0], 4);
         var saidBefore = ann.Said;
         await GoesOnAsync("after the restart");

@@ -30,7 +30,7 @@ public sealed class FullDiskStartTests
         await node.StartAsync();
         await Await.UntilAsync(
             "node1 says that it waits for room",
-            TimeSpan.FromSeconds(30),
+            SampleNode.StartLimit,
             () => Task.FromResult(Complaints(node) > 0),
             () => Task.FromResult(node.Log)
         );
@@ -38,7 +38,7 @@ public sealed class FullDiskStartTests
         await Assert.ThrowsAnyAsync<Exception>(() => node.ReadyAsync(TimeSpan.FromSeconds(2)));
         Assert.Equal(1, Complaints(node));
         disk.Free();
-        await node.ReadyAsync(TimeSpan.FromSeconds(10));
+        await node.ReadyAsync();
         Assert.DoesNotContain("   at ", node.Log, StringComparison.Ordinal);
         Assert.Equal("", await cluster.StopAsync());
     }

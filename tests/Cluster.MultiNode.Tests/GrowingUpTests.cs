@@ -12,12 +12,13 @@ public sealed class GrowingUpTests(ITestOutputHelper output)
     {
         await using var cluster = new SampleCluster(3);
         await cluster[0].StartAsync();
-        await cluster[0].ReadyAsync(TimeSpan.FromSeconds(30));
+        await cluster[0].ReadyAsync();
         await using var talk = await Talk.BeginAsync(cluster, 6);
         await talk.GoesOnAsync("on one node", TimeSpan.FromSeconds(10), 20);
         output.WriteLine($"on one node: {talk.TakeLongestWait()}");
 
         await Task.WhenAll(cluster[1].StartAsync(), cluster[2].StartAsync());
+        await Task.WhenAll(cluster[1].ReadyAsync(), cluster[2].ReadyAsync());
         await cluster.SpreadAsync(TimeSpan.FromSeconds(40));
         await talk.GoesOnAsync("on three nodes", TimeSpan.FromSeconds(10), 5);
         output.WriteLine($"while it grew: {talk.TakeLongestWait()}");
@@ -39,6 +40,7 @@ public sealed class GrowingUpTests(ITestOutputHelper output)
     {
         await using var cluster = new SampleCluster(4);
         await Task.WhenAll(cluster.Nodes.Select(n => n.StartAsync()));
+        await Task.WhenAll(cluster.Nodes.Select(n => n.ReadyAsync()));
         foreach (var node in cluster.Nodes)
             await Await.UntilAsync(
                 $"{node.Name} sees all four",

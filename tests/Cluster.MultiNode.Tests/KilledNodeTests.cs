@@ -6,7 +6,6 @@ namespace ActorCluster.MultiNode.Tests;
 /// A crash of a real process, with the means that every operating system has. <see cref="FailureTests"/> has the time
 /// limits.
 /// </summary>
-[Collection(nameof(NodeProcesses))]
 public sealed class KilledNodeTests
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(60);

@@ -6,11 +6,9 @@ using ActorCluster.MultiNode.Tests.Nodes;
 namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>The sample server, started as people start it.</summary>
-[Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Processes)]
 public sealed class MistypedStartTests : IAsyncDisposable
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
-
     private readonly SampleCluster _cluster = new(0);
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
@@ -25,7 +23,7 @@ public sealed class MistypedStartTests : IAsyncDisposable
                 RedirectStandardOutput = true,
             }
         )!;
-        using var limit = new CancellationTokenSource(Limit);
+        using var limit = new CancellationTokenSource(SampleNode.StartLimit);
         await using var _ = limit.Token.Register(help.Kill);
         var said = await help.StandardOutput.ReadToEndAsync();
         await help.WaitForExitAsync();
@@ -45,7 +43,7 @@ public sealed class MistypedStartTests : IAsyncDisposable
         var node = _cluster.Add("node1", "--contentRoot", _cluster.Folder.Path);
         await node.StartAsync();
 
-        Assert.Equal(64, await node.ExitAsync(Limit));
+        Assert.Equal(64, await node.ExitAsync(SampleNode.StartLimit));
         Assert.Matches("appsettings.json.*Line 3", Assert.Single(node.Lines));
         Assert.DoesNotContain("S3cr3tPw", node.Log, StringComparison.Ordinal);
     }
@@ -59,38 +57,44 @@ public sealed class MistypedStartTests : IAsyncDisposable
         var node = _cluster.Add("node1", key, value);
         await node.StartAsync();
 
-        Assert.Equal(64, await node.ExitAsync(Limit));
+        Assert.Equal(64, await node.ExitAsync(SampleNode.StartLimit));
         Assert.Matches(expected, Assert.Single(node.Lines));
     }
 
     [Fact]
-    public async Task Keys_that_would_be_ignored_are_warned_of_and_a_space_after_the_folder_does_not_count()
+    public async Task Keys_with_other_separators_stop_the_start_before_a_database_is_made()
     {
         var data = _cluster.Folder.At("chat");
-        _cluster.Nodes.Add(
-            _cluster.Add(
-                "node1",
-                "--Cluster:Data",
-                $"{data} ",
-                "--Cluster:Store:Sqlite",
-                null,
-                "--Cluster:Secret",
-                null,
-                "--Cluster_Store_Postgres",
-                "Host=db;Password=S3cr3tPw",
-                "--Cluster.Node.Zone",
-                "north",
-                "--Cluster__Node__Capacity",
-                "2"
-            )
+        var node = _cluster.Add(
+            "node1",
+            "--Cluster:Data",
+            $"{data} ",
+            "--Cluster:Store:Sqlite",
+            null,
+            "--Cluster:Secret",
+            null,
+            "--Cluster_Store_Postgres",
+            "Host=db;Password=S3cr3tPw",
+            "--Cluster.Node.Zone",
+            "north",
+            "--Cluster__Node__Capacity",
+            "2"
         );
-        await _cluster.StartAsync();
+        await node.StartAsync();
 
+        Assert.Equal(64, await node.ExitAsync(SampleNode.StartLimit));
         Assert.All(["Cluster_Store_Postgres", "Cluster.Node.Zone", "Cluster__Node__Capacity"], key =>
-            Assert.Contains($"{key} is ignored", _cluster[0].Log, StringComparison.Ordinal)
+            Assert.Contains($"{key} is no setting", node.Log, StringComparison.Ordinal)
         );
-        Assert.DoesNotContain("S3cr3tPw", _cluster[0].Log, StringComparison.Ordinal);
-        Assert.Equal([data], Directory.GetDirectories(_cluster.Folder.Path));
+        Assert.DoesNotContain("S3cr3tPw", node.Log, StringComparison.Ordinal);
+
+        // The space after the folder does not count.
+        Assert.Equal(
+            [Path.Combine(data, "secret")],
+            Directory
+                .GetFiles(_cluster.Folder.Path, "*", SearchOption.AllDirectories)
+                .Where(file => Path.GetExtension(file) != ".log")
+        );
     }
 
     [Fact]

@@ -42,6 +42,8 @@ public sealed class OperatedTests : IAsyncDisposable
             "a secret of its own",
             "--Cluster:Webhooks:crm:Events",
             "message.sent",
+            "--Cluster:Import:Encoding",
+            "shift_jis",
         ];
         _cluster.Nodes.AddRange(_cluster.Add("localhost", with), _cluster.Add("127.0.0.1", with));
         File.WriteAllText(_cluster.Folder.At("token"), SampleCluster.Secret + "\r\n");

@@ -23,7 +23,7 @@ public sealed class OutsideServiceTests
         var (good, bad) = (Through("node1", "sessions"), Through("node2", "transactions"));
 
         await good.StartAsync();
-        await good.ReadyAsync(Limit);
+        await good.ReadyAsync();
         await using (var user = await RawClient.ConnectAsync(good, "ann"))
         {
             await user.CommandAsync("join", "lobby");
@@ -32,7 +32,7 @@ public sealed class OutsideServiceTests
         }
 
         await bad.StartAsync();
-        Assert.Equal(64, await bad.ExitAsync(Limit));
+        Assert.Equal(64, await bad.ExitAsync(SampleNode.StartLimit));
         Assert.Contains("Set PgBouncer's pool_mode to session", bad.Log, StringComparison.Ordinal);
 
         SampleNode Through(string name, string database) =>

@@ -10,11 +10,9 @@ namespace ActorCluster.MultiNode.Tests;
 /// <summary>
 /// Nodes that must not start: each says in one line what is wrong and what would do, and exits with 64.
 /// </summary>
-[Collection(nameof(NodeProcesses))]
 public sealed class RefusedStartTests
 {
     private const int Refused = 64;
-    private static readonly TimeSpan ExitLimit = TimeSpan.FromSeconds(30);
 
     [Fact]
     public async Task All_faults_of_the_configuration_are_told_at_once()
@@ -53,6 +51,7 @@ public sealed class RefusedStartTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Processes)]
     public async Task A_port_in_use()
     {
         await using var cluster = new SampleCluster(0);
@@ -67,6 +66,7 @@ public sealed class RefusedStartTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Processes)]
     public async Task A_certificate_that_cannot_be_used()
     {
         await using var cluster = new SampleCluster(0);
@@ -88,6 +88,7 @@ public sealed class RefusedStartTests
     }
 
     [Fact]
+    [Trait(Needs.Name, Needs.Processes)]
     public async Task A_data_folder_that_cannot_be_written()
     {
         await using var cluster = new SampleCluster(0);
@@ -121,7 +122,7 @@ public sealed class RefusedStartTests
 
         var first = cluster.Add("node1", "--Cluster:Store:Sqlite", newer);
         await first.StartAsync();
-        await first.ReadyAsync(TimeSpan.FromSeconds(30));
+        await first.ReadyAsync();
         Assert.Equal(0, await first.StopAsync());
         Change(newer, "UPDATE ac_cluster SET schema_version = 99");
         await RefusesAsync(
@@ -189,7 +190,7 @@ public sealed class RefusedStartTests
     private static async Task RefusesAsync(SampleNode node, params string[] lines)
     {
         await node.StartAsync();
-        var code = await node.ExitAsync(ExitLimit);
+        var code = await node.ExitAsync(SampleNode.StartLimit);
         Assert.True(code == Refused, $"{node.Name} exited with {code} instead of {Refused}: {node.Log}");
         foreach (var line in lines)
             Assert.True(

@@ -34,7 +34,7 @@ public sealed class StoreTroubleTests(ITestOutputHelper output)
 
         await Task.WhenAll(cluster.Nodes.Select(n => n.StartAsync()));
         foreach (var node in cluster.Nodes)
-            await node.ReadyAsync(TimeSpan.FromSeconds(20));
+            await node.ReadyAsync();
         await using (var user = await RawClient.ConnectAsync(cluster[1], "after"))
         {
             Assert.Equal(left + 1, (await user.CommandAsync("join", "torn")).GetProperty("seq").GetInt64());

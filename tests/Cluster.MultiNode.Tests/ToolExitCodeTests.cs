@@ -6,7 +6,7 @@ using Microsoft.Data.Sqlite;
 namespace ActorCluster.MultiNode.Tests;
 
 /// <summary>A script must be able to tell from the tool's exit code that something is missing.</summary>
-[Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Processes)]
 public sealed class ToolExitCodeTests : IAsyncDisposable
 {
     private readonly SampleCluster _cluster = new(0);

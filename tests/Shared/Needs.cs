@@ -17,6 +17,9 @@ internal static class Needs
     /// <summary>Signals, a shell, <c>/proc</c> or symbolic links.</summary>
     public const string Linux = "linux";
 
+    /// <summary>Processes of the sample or the tool, which the system tests precompile.</summary>
+    public const string Processes = "processes";
+
     /// <summary>Namespaces or mounts.</summary>
     public const string Root = "root";
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorCluster.Storage;
 using Npgsql;
 
 namespace ActorCluster.Tests.Shared;
@@ -12,13 +11,13 @@ public sealed class PostgresServer : IDisposable
 {
     /// <summary>
     /// Options of initdb for a collation that ignores punctuation at first, as glibc's en_US.UTF-8 does. ICU comes with
-    /// PostgreSQL.
+    /// PostgreSQL. If the locale is given as a language tag, each new connection takes four times as long.
     /// </summary>
-    internal const string LinguisticCollation = "--locale-provider=icu --icu-locale=en-US-u-ka-shifted";
+    internal const string LinguisticCollation = "--locale-provider=icu --icu-locale=en_US@colAlternate=shifted";
 
     private const string User = "chat";
     private const string Password = "only-for-tests";
-    private const string Initial = $"-U {User} --auth=scram-sha-256 --pwfile=@ -E UTF8 --locale=C --no-sync -D";
+    private const string Initial = $"-U {User} --auth=scram-sha-256 --pwfile=FILE -E UTF8 --locale=C --no-sync -D";
     private static int _schemas;
 
     /// <summary>Never started. Copying its files takes a fifth of the time of initdb.</summary>
@@ -48,7 +47,10 @@ public sealed class PostgresServer : IDisposable
             // The server refuses to run as root.
             if (Environment.IsPrivilegedProcess)
                 Run("chown", "-R", "postgres", _folder.FullName);
-            RunAsOwner(program, [.. arguments.Replace("@", passwordFile, StringComparison.Ordinal).Split(' '), Data]);
+            RunAsOwner(
+                program,
+                [.. arguments.Replace("FILE", passwordFile, StringComparison.Ordinal).Split(' '), Data]
+            );
             if (start)
                 Start();
         }
@@ -104,7 +106,7 @@ public sealed class PostgresServer : IDisposable
         _bin = $"{cache}/actorcluster/postgres18/bin";
         if (!Directory.Exists(_bin))
             throw new InvalidOperationException("PostgreSQL 18 is missing. Install it: tests/install.sh upgrade");
-        var initial = Initial.Replace("@", Path.Combine(Folder, "password"), StringComparison.Ordinal);
+        var initial = Initial.Replace("FILE", Path.Combine(Folder, "password"), StringComparison.Ordinal);
         RunAsOwner("initdb", ["--no-data-checksums", .. initial.Split(' '), Data]);
         RunAsOwner("pg_upgrade", ["--no-sync", "-U", User, "-b", oldPrograms, "-B", _bin, "-d", oldData, "-D", Data]);
         Start();
@@ -115,16 +117,6 @@ public sealed class PostgresServer : IDisposable
 
     /// <summary>Makes a standby the primary.</summary>
     public void Promote() => RunAsOwner("pg_ctl", "promote", "-w", "-D", Data);
-
-    /// <summary>
-    /// A schema in it as a cluster's store, made if missing; <paramref name="more"/> is put behind the connection
-    /// string and wins.
-    /// </summary>
-    internal StoreAddress Store(string schema, string? more = null)
-    {
-        Execute($"CREATE SCHEMA IF NOT EXISTS \"{schema}\"");
-        return new StoreAddress(true, $"{ConnectionString};{more}", schema);
-    }
 
     /// <summary>Starts it again after <see cref="Stop"/>.</summary>
     public void Start() =>

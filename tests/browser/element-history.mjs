@@ -147,7 +147,7 @@ export const historyCases = {
     assert.equal(await page.getByRole('textbox').inputValue(), 'Not yet');
   },
 
-  async 'a failed page is asked for again only by the user, and an older server works without names'({ gateway, open, part }) {
+  async 'a failed page is asked for again only by the user, and a page works without names'({ gateway, open, part }) {
     gateway.fill(2);
     gateway.handlers.users = () => ({ code: 'BadCommand', message: 'Unknown command.' });
     gateway.handlers.history = () => ({ code: 'Faulted', message: 'The room failed.' });

@@ -26,7 +26,7 @@ const asksAfter = prepare => async parts => {
   await part('reason', 'Check whether').waitFor();
   assert.deepEqual(gateway.commands('say'), []);
   await part('button', 'Retry').click();
-  assert.equal((await gateway.frame({ cmd: 'say' })).outboxKey, gateway.outboxKeys ? outboxKey : undefined);
+  assert.equal((await gateway.frame({ cmd: 'say' })).outboxKey, outboxKey);
 };
 
 const tellsWith = script => async parts => {
@@ -42,7 +42,6 @@ const tellsWith = script => async parts => {
 
 export const outboxCases = {
   'a message that has waited for a day is left to the user': asksAfter(({ page }) => page.clock.setSystemTime(Date.now() + 86400000)),
-  'a message is not repeated to a server without keys': asksAfter(({ gateway }) => { gateway.outboxKeys = false; }),
   'a full storage is reported': tellsWith('Storage.prototype.setItem = () => { throw new Error("full"); }'),
   'a forbidden storage is reported': tellsWith('Object.defineProperty(window, "localStorage", { get() { throw new Error("no"); } })'),
 

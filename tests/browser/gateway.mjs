@@ -15,7 +15,6 @@ export class Gateway {
   user = 'ann';
   role = 'member';
   read = 0;
-  outboxKeys = true;
   isAdmin = false;
   pinned = [];
   /** By command name. A handler returns the reply's fields (with `code` for an error), or null for no reply. */
@@ -92,8 +91,9 @@ export class Gateway {
     if (frame.op === 'hello' && bye) {
       send({ op: 'bye', code: bye, message: 'Rejected.' });
     } else if (frame.op === 'hello') {
-      const { user, outboxKeys, hosts, limits } = this;
-      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed: 'token' in frame, node: 'n1', user, hosts, outboxKeys, limits });
+      const { user, hosts, limits } = this;
+      const resumed = 'token' in frame;
+      send({ op: 'welcome', v: 1, client: 'c1', token: 't1', resumed, node: 'n1', user, hosts, outboxKeys: true, limits });
     } else {
       const reply = this.handlers[frame.cmd] ? this.handlers[frame.cmd](frame) : this.#reply(frame);
       if (reply) send({ op: reply.code ? 'err' : 'ok', id: frame.id, ...reply });

@@ -6,8 +6,9 @@ import { delimiter, join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { Gateway, ORIGIN } from './gateway.mjs';
 
-const executablePath = process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync);
-assert.ok(executablePath, 'chromium is not on the PATH; run tests/install.sh media, or pass --without-browser.');
+// A fresh page costs the headless shell a quarter of what it costs the whole browser.
+const executablePath = process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium-headless-shell')).find(existsSync);
+assert.ok(executablePath, 'chromium-headless-shell is missing; run tests/install.sh media, or pass --without-browser.');
 export const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] });
 
 export async function inFreshPage(play) {

@@ -1,14 +1,19 @@
-// Prints what the element leaves in localStorage when its page is closed with unsent work. promise/record.sh runs it.
+// Prints what the element leaves in localStorage when its page is closed with unsent work. tests/releases/record.sh runs it.
 //   SDK_MODULES=THE_RELEASES_WWWROOT node record-storage.mjs
 
 import { browser, inFreshPage } from './page.mjs';
 
 try {
   await inFreshPage(async ({ gateway, open, say, part, page }) => {
-    gateway.fill(2);
+    gateway.fill(1);
+    gateway.store({ user: 'ann', text: 'mine' });
     gateway.handlers.say = ({ text }) => (text === 'rejected' ? { code: 'Filtered', message: 'Not here.' } : null);
     await open();
-    await part('message', 'm2.').waitFor();
+    await part('message', 'mine').waitFor();
+    gateway.handlers.edit = () => null;
+    await part('input').press('ArrowUp');
+    await say('edited without a reply');
+    await gateway.frame({ cmd: 'edit' });
     await say('rejected');
     await part('button', 'Retry').waitFor();
     await say('sent without a reply');

@@ -54,11 +54,13 @@ fi
   cases arrangement.mjs
   cases package.mjs "$work"
   cases store.mjs
-  cases restore.mjs
   cases store-model.mjs
   [ $# = 1 ] || cases live.mjs
 } >"$work/static.log" &
-[ $# = 1 ] || { cases element.mjs; cases react.mjs "$work"; cases targets.mjs 5000; } >"$work/element.log"
+{
+  cases restore.mjs
+  [ $# = 1 ] || { cases element.mjs; cases react.mjs "$work"; cases targets.mjs 5000; }
+} >"$work/element.log"
 wait
 
 report

@@ -52,7 +52,8 @@ export class SampleNode {
 
   async run() {
     const settings = [`--urls=${this.url}`, `--Cluster:Data=${this.data}`, '--Cluster:Secret=only for this test',
-      '--Cluster:Node:Name=one', '--Cluster:Inbox:ClientsDeleteRooms=true', '--Cluster:Inbox:Receipts=true', ...this.#settings];
+      '--Cluster:Node:Name=one', '--Cluster:Inbox:ClientsDeleteRooms=true', '--Cluster:Inbox:Receipts=true', '--TrustThisMachine=true',
+      ...this.#settings];
     const started = this.#process = spawn('dotnet', [SAMPLE, ...settings], { stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [started.stdout, started.stderr]) stream.on('data', text => { this.#log = (this.#log + text).slice(-3000); });
     await until('the node is ready', () => {

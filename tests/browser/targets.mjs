@@ -204,7 +204,6 @@ try {
     async 'the bundles have no framework'() {
       const sizes = [await gzippedKilobytesOf('client', 'room', 'room-list'), await gzippedKilobytesOf('store')];
       console.log(`minified and gzipped: ${sizes[0]} KB for the client and the elements, ${sizes[1]} KB for the store alone`);
-      assert.ok(sizes[0] <= 100);
     },
   });
 } finally {

@@ -40,7 +40,7 @@ await runCases({
     const files = readdirSync(new URL('../../src/Cluster.Sample/SignIn', import.meta.url), { recursive: true })
       .filter(file => file.endsWith('.cs'));
     const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+),\s+")\w+(?=")/g) ?? []);
-    const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand', 'NotOpen', 'WrongPiece', 'TooManyOpen'];
+    const forPrograms = ['NotJson', 'ForeignOrigin', 'BodyTooLarge', 'BadCommand', 'NotOpen', 'WrongPiece', 'TooManyOpen', 'IdUsed'];
     assert.ok(ofRooms.length > 20 && ofAccounts.length > 15);
     for (const language of LANGUAGES) {
       const catalog = { ...Object.fromEntries(errorsIn(language)), ...catalogOf(PAGES.sample, language) };

@@ -122,8 +122,8 @@ await ok(bob.DELETE('/{kind}/{name}/block', { params: withAnn }));
 assert.deepEqual(await ok(bob.GET('/blocked')), { blocked: [] });
 await ok(bob.POST('/{kind}/{name}/messages', { params: withAnn, body: { text: '@ann see you' } }));
 const mentions = async () => (await ok(ann.GET('/mentions'))).found;
-for (const until = Date.now() + 10_000; (await mentions()).length === 0;) assert.ok(Date.now() < until, 'The mention is not listed.');
-assert.deepEqual((await mentions()).map(hit => hit.direct), ['bob']);
+for (const until = Date.now() + 10_000; (await mentions()).length < 2;) assert.ok(Date.now() < until, 'The mention is not listed.');
+assert.deepEqual((await mentions()).map(hit => hit.direct ?? hit.private), ['bob', path.name]); // The second is bob's reply.
 
 const plan = await ok(bob.POST('/{kind}/{name}/files', {
   params: { ...withAnn, query: { filename: 'plan.txt' } },

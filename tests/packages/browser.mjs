@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
 import { chromium } from 'playwright-core';
 
-export const browser = await chromium.launch({ executablePath: execSync('command -v chromium').toString().trim() });
+const executablePath = execSync('command -v chromium-headless-shell').toString().trim();
+export const browser = await chromium.launch({ executablePath });
 
 /** Opens a tab, by default with cookies of its own. */
 export async function newPage(url, context = null) {

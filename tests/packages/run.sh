@@ -32,7 +32,6 @@ project() { # folder, items, SDK, framework
 XML
 }
 ours() { printf "<PackageReference Include=\"ActorCluster.%s\" Version=\"$version\" />" "$@"; }
-usings() { printf '<Using Include="%s" />' "$@"; }
 block() { awk -v start="\`\`\`$1" '$0 == start {on=1; next} on && /^```/{exit} on' "$2"; }
 readme() { # folder, reference
   project "$@" && mkdir "$1/wwwroot" && block csharp "$manual" >"$1/Program.cs" && block html "$manual" >"$1/wwwroot/index.html"
@@ -58,27 +57,24 @@ cat >readers/Directory.Build.props <<XML
 XML
 
 readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
+sed -i 's|<Nullable>|<BuildProjectReferences>false</BuildProjectReferences>&|' FromProjects/*.csproj # They are built, perhaps with Lint.
 readme readers/FromPackages "$(ours Gateway)"
 sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
-project readers/Manual "$(ours Gateway SignalR Files.S3 AI Client WebPush)
-  <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"11.1.0\" />
-  <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
-  <PackageReference Include=\"OpenTelemetry.Extensions.Hosting\" Version=\"1.22.0\" />
-  <PackageReference Include=\"OpenTelemetry.Exporter.Prometheus.AspNetCore\" Version=\"1.20.1-beta.1\" />
-  $(printf '<PackageReference Include="Microsoft.%s" Version="11.0.1" />' AspNetCore.{Mvc.Testing,OpenApi})
-  <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"11.0.0\" />
-  <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"11.0.1\" />
-  $(usings ActorCluster.{AI,ChatRooms,Conferences,Controller,Downing,Entities,Feed,Files,Gateway,Hosting,Jobs,Persistence,Placement,Presence,SignalR,Users,WebPush} \
-    Akka.{Actor,Cluster.Hosting,Cluster.Sharding,Hosting,Persistence,Persistence.Sql.Hosting,Remote.Hosting} \
-    Microsoft.{AspNetCore.{Identity,Mvc.Testing,SignalR},EntityFrameworkCore{,.Storage}} System.Security.Claims System.Text.Json{,.Serialization} \
-    OpenTelemetry.Metrics)
-  <Using Include=\"Microsoft.OpenApi.OpenApiDocument\" Alias=\"OpenApiDocument\" />"
-block csharp "$root/src/Cluster.Gateway/README.md" >readers/Manual/Program.cs
-pages=("$root"/src/Cluster.{Core,SignalR,Client,AI,Files.S3,WebPush}/README.md)
-for page in "$root"/docs/*.md; do [[ $page = */testing.md ]] || pages+=("$page"); done # GuideExamples runs the blocks of that page.
-awk -v to=readers/Manual -f "$here/snippets.awk" "${pages[@]}"
+# The examples of this manual, and those of the last release's, which must go on compiling.
+for name in Manual Released; do
+  project readers/$name "$(ours Gateway SignalR Files.S3 AI Client WebPush)
+    <PackageReference Include=\"Microsoft.Extensions.AI.OpenAI\" Version=\"11.1.0\" />
+    <PackageReference Include=\"Akka.Persistence.Sql.Hosting\" Version=\"1.5.70\" />
+    <PackageReference Include=\"OpenTelemetry.Extensions.Hosting\" Version=\"1.22.0\" />
+    <PackageReference Include=\"OpenTelemetry.Exporter.Prometheus.AspNetCore\" Version=\"1.20.1-beta.1\" />
+    $(printf '<PackageReference Include="Microsoft.%s" Version="11.0.1" />' AspNetCore.{Mvc.Testing,OpenApi})
+    <PackageReference Include=\"Npgsql.EntityFrameworkCore.PostgreSQL\" Version=\"11.0.0\" />
+    <PackageReference Include=\"Microsoft.EntityFrameworkCore.Sqlite\" Version=\"11.0.1\" />"
+done
+"$here/manual.sh" "$root" readers/Manual
+tar -C readers/Released -xzf "$root"/tests/releases/recorded/*/manual.tar.gz
 for example in auction cells existing-cluster moderation orders shop signalr; do
   mkdir "readers/$example" && tar -C "$root/examples/$example" --exclude bin --exclude obj --exclude data -c . | tar -C "readers/$example" -x
 done
@@ -143,7 +139,9 @@ from_template() { # options
   dotnet new install "$work"/feed/ActorCluster.Templates.*.nupkg --debug:custom-hive "$PWD/hive" &&
     dotnet new actorcluster -o My.Chat --feed "$work/feed" "$@" --debug:custom-hive "$PWD/hive" && reserve_ports
 }
-on_template() { [ -z "$browser" ] || timeout 240 node "$here/template.mjs" "$@"; }
+on_template() {
+  [ -z "$browser" ] || ADMIN_CODE=$(sed -n 's/.*Register?code=//p' log.* | head -1) timeout 240 node "$here/template.mjs" "$@"
+}
 await_start() { for _ in {1..10}; do answers "$@" && return; done; return 1; }
 
 template() {
@@ -155,7 +153,7 @@ template() {
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
   answers Healthy "$one/health" && on_template "$one" && stop $server || return
-  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +10, ]] || { echo "$said"; return 1; }
+  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +12, ]] || { echo "$said"; return 1; }
 }
 
 # The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.
@@ -231,6 +229,8 @@ short_readme() {
 
 manual() { [ -e Example10.cs ] && [ -e $out/Manual.dll ]; }
 
+released_manual() { [ -e Example10.cs ] && [ -e $out/Released.dll ]; }
+
 runtime_alone() {
   ! grep -iE 'MailKit|Quartz|linq2db|Akka.Persistence.Sql' obj/project.assets.json && timeout 60 dotnet $out/Runtime.dll --Cluster:Store:Sqlite=own.db
 }
@@ -283,39 +283,35 @@ signalr() {
   answers 'Who is online' "$two" && timeout 90 node "$here/hubs.mjs" backplane "$one" "$two" && in_browser online "$one" $second "$two"
 }
 
-# On .NET 8 the client and the backplane compile, and each other package says that it needs .NET 11.
+# NuGet itself refuses the other packages, but takes the gateway's web assets for fit for any framework.
 on_net8() {
-  project Fits "$(ours Client SignalR)" Microsoft.NET.Sdk net8.0
   project Gateway "$(ours Gateway)" Microsoft.NET.Sdk net8.0
-  project Others "$(ours Runtime Core Testing)" Microsoft.NET.Sdk net8.0
-  echo 'record Uses(ActorCluster.Client.ClusterClient Client, ActorCluster.SignalR.ClusterBackplaneOptions Options);' >Fits/Uses.cs
-  solution both {Fits,Gateway}/*.csproj
-  ! build both.slnx >log.gateway 2>&1 && grep -q 'ActorCluster.Gateway needs .NET 11' log.gateway && [ -e Fits/bin/Release/net8.0/Fits.dll ] &&
-    ! dotnet restore Others >log.others 2>&1 && grep -q 'supports: net11.0' log.others || return
-  for name in Runtime Core Testing; do grep -q "NU1202: Package ActorCluster.$name " log.others || return; done
+  ! build Gateway >log.gateway 2>&1 && grep -q 'ActorCluster.Gateway needs .NET 11' log.gateway
 }
 
-# The installed tool, on the store that the server has left, and with the former engine's tool in it.
+# The installed tool, on the store that the server has left.
 tool() {
   export DOTNET_ROOT=${DOTNET_ROOT:-$(dirname "$(readlink -f "$(command -v dotnet)")")}
   dotnet tool install ActorCluster.Cli --version "$version" --source "$work/feed" --tool-path tool &&
-    tool/actorcluster check --store "sqlite:$work/readers/FromPackages/data/cluster.db" && tool/actorcluster version --former
+    tool/actorcluster check --store "sqlite:$work/readers/FromPackages/data/cluster.db"
 }
 
-# A new advisory for a dependency fails the linter, but not the build, also that of the former engine.
+# A new advisory for a dependency fails the linter, but not the build.
 advisories() {
   reserve_ports || return
   node "$here/advisories.mjs" "$one" google.protobuf &
-  local protobuf=$(ls "$work/installed/google.protobuf" | tail -n 1) props
+  local protobuf=$(ls "$work/installed/google.protobuf" | tail -n 1)
   export NUGET_HTTP_CACHE_PATH=$PWD/http
   echo "<configuration><auditSources><clear /><add key=\"made-up\" value=\"$one/index.json\" allowInsecureConnections=\"true\" /></auditSources></configuration>" >nuget.config
   project Audited "<PackageReference Include=\"Google.Protobuf\" Version=\"$protobuf\" />" Microsoft.NET.Sdk && answers resources "$one/index.json" || return
-  cp "$root/Directory.Build.targets" . && [ ! -e "$root/classic/Directory.Build.targets" ] || return
-  for props in "$root/classic" "$root"; do
-    echo "<Project><Import Project=\"$props/Directory.Build.props\" /></Project>" >Directory.Build.props
-    dotnet restore Audited --force >log.audit 2>&1 && grep -q 'warning NU1901' log.audit || return
-  done
+  cp "$root/Directory.Build.targets" . || return
+  echo "<Project><Import Project=\"$root/Directory.Build.props\" /></Project>" >Directory.Build.props
+  dotnet restore Audited --force >log.audit 2>&1 && grep -q 'warning NU1901' log.audit || return
   ! dotnet restore Audited --force -p:Lint=true >log.audit 2>&1 && grep -q 'error NU1901' log.audit
+}
+
+gateway_types() {
+  for file in "$root"/src/Cluster.Gateway/wwwroot/*.d.ts; do cmp "$file" cache/actorcluster.gateway/*/staticwebassets/"${file##*/}" || return; done
 }
 
 # Akka's durable distributed data fails with any LightningDB but the one that it was built against.
@@ -397,14 +393,16 @@ check signalr readers/signalr "examples/signalr failed, or its package depends o
 check auction readers/auction/Site "examples/auction or its tests failed."
 check orders readers/orders/Orders "examples/orders or its tests failed."
 check shop readers/shop "examples/shop failed."
-check on_net8 readers/net8 "on .NET 8, a package neither works nor says that it needs .NET 11."
+check on_net8 readers/net8 "on .NET 8, the gateway does not say that it needs .NET 11."
 check moderation readers/moderation "examples/moderation failed."
 check runtime_alone readers/Runtime "a singleton actor does not run with ActorCluster.Runtime alone, or that package brings too much."
 check from_projects FromProjects "the manual's first server failed from the projects."
 check manual readers/Manual "an example of the manual does not compile."
+check released_manual readers/Released "an example of the last release's manual does not compile."
 check short_readme . "the manual's first chat is longer than 25 lines of C# and 5 of HTML."
 finish_checks
 check tool . "the installed tool failed."
+check gateway_types . "the gateway's package lacks the types of its modules."
 check without_lightningdb . "ours demand a version of LightningDB."
 check exact_versions . "a package accepts another version of ours."
 check mixed_versions mixed "a mix of versions does not end in one line."

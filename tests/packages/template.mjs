@@ -1,4 +1,5 @@
 // Uses the template's pages. With a process id, it also fails over from that replica. PAGE_PHOTOS names a folder for screenshots.
+// With ADMIN_CODE, from the log, the first admin opens the registration first.
 //   node template.mjs <URL> [<a replica's process id> <signal>]
 
 import assert from 'node:assert/strict';
@@ -23,6 +24,17 @@ async function register(name) {
   const page = await newPage(url);
   await page.getByRole('link', { name: 'Register as a new user' }).click();
   return connected(await submit(page, 'Register', { 'Name': name, 'Email': emailOf(name), 'New password': PASSWORD, 'Repeat': PASSWORD }));
+}
+
+async function openRegistration(code) {
+  const page = await newPage(`${url}/Account/Register?code=${code}`);
+  await submit(page, 'Register', { 'Name': 'Olga', 'Email': emailOf('Olga'), 'New password': PASSWORD, 'Repeat': PASSWORD });
+  await page.getByLabel('Anybody can register').check();
+  await press(page, 'Save');
+  await page.getByRole('status').waitFor();
+  assert.ok((await page.getByLabel('Whoever has this link').inputValue()).startsWith(`${url}/Account/Register?code=`));
+  await inspect(page, 'invite');
+  await page.close();
 }
 
 const logIn = async name => connected(await submit(await newPage(url), 'Log in', { Email: emailOf(name), Password: PASSWORD }));
@@ -179,6 +191,7 @@ async function failOver(pages) {
 }
 
 try {
+  if (process.env.ADMIN_CODE) await openRegistration(process.env.ADMIN_CODE);
   const [ann, bob] = [await register('Ann <i>Lee'), await register('Bob')];
   const cookie = (await ann.context().cookies()).find(({ name }) => name.includes('Identity'));
   assert.deepEqual([cookie.secure, cookie.path], [url.startsWith('https'), new URL(url).pathname]);

@@ -21,9 +21,9 @@ internal sealed class Device : IDisposable
     private long _listedAt;
     private long _streamedAt;
 
-    public Device(PageKind kind, string user, IReadOnlyList<string> watched, IReadOnlyList<Uri> nodes, int node)
+    public Device(string user, IReadOnlyList<string> watched, IReadOnlyList<Uri> nodes, int node)
     {
-        _page = new Page(kind, watched, frame =>
+        _page = new Page(watched, frame =>
         {
             Sent?.Invoke(frame);
             _outgoing?.Writer.TryWrite(frame);

@@ -2,16 +2,6 @@ using System.Text.Json;
 
 namespace ActorCluster.Bench.Office;
 
-/// <summary>Which chat page a <see cref="Page"/> imitates.</summary>
-internal enum PageKind
-{
-    /// <summary>The present one.</summary>
-    Present,
-
-    /// <summary>That of 0.2.1.</summary>
-    Released,
-}
-
 /// <summary>A command and the frame that rejected it. <c>MessageTo</c> is the room of a <c>say</c>.</summary>
 internal sealed record Rejected(string Command, string Error, string? MessageTo);
 
@@ -19,10 +9,9 @@ internal sealed record Rejected(string Command, string Error, string? MessageTo)
 /// The commands that the sample's chat page sends, for what it receives and what its user does. Not thread-safe.
 /// </summary>
 /// <remarks>It has no socket and no clock, so that a browser test can compare it with the real page.</remarks>
-/// <param name="kind">Which page.</param>
 /// <param name="watched">The users whose presence it shows.</param>
 /// <param name="send">Takes its frames.</param>
-internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<string> send)
+internal sealed class Page(IReadOnlyList<string> watched, Action<string> send)
 {
     public const int ReadEveryMs = 2_000;
     private const int NamesFreshMs = 120_000;
@@ -61,9 +50,6 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     /// <summary>It receives its rooms' items, and sends nothing but messages.</summary>
     public bool OnlyListens { get; private set; }
 
-    /// <summary>It checks its link as browsers did up to 0.4.0, by asking for its own presence.</summary>
-    public bool ChecksByPresence { get; set; } = kind == PageKind.Released;
-
     public int SpreadMs { get; private set; }
 
     /// <summary>The messages that it has received.</summary>
@@ -85,8 +71,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
                 $$"""{"room":"{{room.Name}}","after":{{room.Head}},{{(room.At > 0 ? $"\"at\":{room.At}," : "")}}"newest":100}"""
             );
         var token = _token is null ? "" : $"\"token\":\"{_token}\",";
-        var reads = kind != PageKind.Released ? "\"reads\":true," : "";
-        send($$"""{"op":"hello","v":1,{{token}}{{reads}}"rooms":[{{string.Join(',', cursors)}}]}""");
+        send($$"""{"op":"hello","v":1,{{token}}"reads":true,"rooms":[{{string.Join(',', cursors)}}]}""");
     }
 
     public void Disconnected() => _isUp = false;
@@ -108,7 +93,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         if (!_kept.Remove(room))
             Load(room);
         _kept.Add(room);
-        if (kind != PageKind.Released && _kept.Count > RoomsKept)
+        if (_kept.Count > RoomsKept)
             _kept.RemoveAt(0);
         Draw();
     }
@@ -121,8 +106,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     public void Say(string room, string text)
     {
-        var key =
-            kind == PageKind.Released ? "" : $",\"outboxKey\":\"{Guid.NewGuid():N}\",\"seenSeq\":{_rooms[room].Head}";
+        var key = $",\"outboxKey\":\"{Guid.NewGuid():N}\",\"seenSeq\":{_rooms[room].Head}";
         Ask("say", _rooms[room], $",\"text\":\"{text}\"{key}");
     }
 
@@ -151,10 +135,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         _isListOutdated = false;
         var known =
-            kind != PageKind.Released && _rooms.Count > 0
+            _rooms.Count > 0
                 ? $",\"known\":[{string.Join(',', _rooms.Values.Select(room => $"\"{room.Fingerprint:x}\""))}]"
                 : "";
-        Ask("rooms", null, kind == PageKind.Present ? $"{known},\"withLast\":true" : known, list =>
+        Ask("rooms", null, $"{known},\"withLast\":true", list =>
         {
             TakeList(list);
             listed?.Invoke();
@@ -224,7 +208,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         if (_nowMs - _heardAtMs < CheckLinkAfterMs)
             return;
         _heardAtMs = long.MaxValue; // It asks once.
-        Ask(ChecksByPresence ? "presence" : "ping", null, ChecksByPresence ? UsersField([_user]) : "");
+        Ask("ping", null);
     }
 
     private void TakeWelcome(JsonElement welcome, Action? listed)
@@ -234,13 +218,13 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         _token = welcome.GetProperty("token").GetString();
         SpreadMs = welcome.GetProperty("spreadMs").GetInt32();
         _isUp = true;
-        _hasReceipts = kind != PageKind.Released;
-        _hasReports = kind == PageKind.Present && welcome.TryGetProperty("takesReports", out _);
+        _hasReceipts = true;
+        _hasReports = welcome.TryGetProperty("takesReports", out _);
         foreach (var command in _unanswered.Values)
             Send(command);
         List(listed);
         Focus();
-        if (isReturn && kind != PageKind.Released)
+        if (isReturn)
             _refreshAtMs =
                 _nowMs + (long)(Math.Min(DeferMaxMs, DeferSpreads * SpreadMs) * (1 + Random.Shared.NextDouble()) / 2);
         else
@@ -251,13 +235,10 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     {
         _refreshAtMs = long.MaxValue;
         Watch();
-        if (kind != PageKind.Released)
-        {
-            Ask("blocked", null);
-            AskReports();
-            AskReceipts();
-            _named.Clear();
-        }
+        Ask("blocked", null);
+        AskReports();
+        AskReceipts();
+        _named.Clear();
 
         Draw();
     }
@@ -281,8 +262,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             Entries++;
             if (!isNew)
                 continue;
-            var ifMember = kind != PageKind.Released ? ",\"ifMember\":true" : "";
-            Ask("join", room, $",\"newest\":0{ifMember}", joined =>
+            Ask("join", room, ",\"newest\":0,\"ifMember\":true", joined =>
             {
                 room.Head = Math.Max(room.Head, joined.GetProperty("head").GetInt64());
                 room.IsFollowed = true;
@@ -293,8 +273,8 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
         if (_isListOutdated)
             List();
-        if (kind == PageKind.Present)
-            Draw();
+
+        Draw();
     }
 
     private void TakeItems(JsonElement frame)
@@ -307,15 +287,15 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             if (item.GetProperty("kind").ValueEquals("message"))
             {
                 Delivered++;
-                if (kind == PageKind.Present)
-                    room.TakeLast(item);
-                if (room.Count(item, _user) && kind != PageKind.Released && !OnlyListens)
+
+                room.TakeLast(item);
+                if (room.Count(item, _user) && !OnlyListens)
                     _recountAtMs = Math.Min(_recountAtMs, _nowMs + RecountAfterMs);
             }
             if (room == _open)
                 Show(room, item);
-            if (room == _open || kind == PageKind.Present)
-                Draw();
+
+            Draw();
         }
     }
 
@@ -334,21 +314,16 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
         _hasReceipts &= command.Name != "receipts";
         if (command.Name == "receipts") // They are an option of the server.
             return;
-        if (command.Name != "focus") // A released server does not know it.
-            Rejections.Add(new(command.Frame, error.GetRawText(), command.Name == "say" ? command.Room!.Name : null));
+
+        Rejections.Add(new(command.Frame, error.GetRawText(), command.Name == "say" ? command.Room!.Name : null));
     }
 
     /// <summary>
-    /// The released page reads the newest items. The present one reads around the first unread message.
+    /// Reads around the first unread message.
     /// </summary>
     private void Load(PageRoom room)
     {
         room.Shown.Clear();
-        if (kind == PageKind.Released)
-        {
-            LoadPage(room, "before", room.Head + 1);
-            return;
-        }
 
         Ask("pinnedMessages", room);
         Ask("info", room);
@@ -379,17 +354,17 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     private void Draw()
     {
         Look();
-        if (OnlyListens || _isNaming || (_open is not { Loading: 0 } && kind != PageKind.Present))
+        if (OnlyListens || _isNaming)
             return;
-        if (kind != PageKind.Released && _nowMs - _namedSinceMs > NamesFreshMs)
+        if (_nowMs - _namedSinceMs > NamesFreshMs)
         {
             _named.Clear();
             _namedSinceMs = _nowMs;
         }
 
         IEnumerable<string> shown = _open is { Loading: 0 } room ? room.Shown : [];
-        if (kind == PageKind.Present)
-            shown = shown.Concat(_rooms.Values.Select(one => one.LastAuthor).OfType<string>());
+
+        shown = shown.Concat(_rooms.Values.Select(one => one.LastAuthor).OfType<string>());
         if (shown.Where(_named.Add).Take(NamesPerQuery).ToList() is not { Count: > 0 } users)
             return;
         _isNaming = true;
@@ -406,7 +381,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
     /// <summary>The user sees the end of the open room.</summary>
     private void Look()
     {
-        if (_open is not null && (kind == PageKind.Released || _nowMs >= _open.ReadAtMs + ReadEveryMs))
+        if (_open is not null && _nowMs >= _open.ReadAtMs + ReadEveryMs)
             Read();
     }
 
@@ -416,8 +391,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
             return;
         room.ReadAll();
         room.ReadAtMs = _nowMs;
-        var asOf =
-            kind != PageKind.Released && room.At > 0 ? $$""","asOf":{"seq":{{room.Head}},"at":{{room.At}}}""" : "";
+        var asOf = room.At > 0 ? $$""","asOf":{"seq":{{room.Head}},"at":{{room.At}}}""" : "";
         Ask("read", room, $",\"seq\":{room.Head}{asOf}");
     }
 
@@ -431,8 +405,7 @@ internal sealed class Page(PageKind kind, IReadOnlyList<string> watched, Action<
 
     private void Focus()
     {
-        if (kind != PageKind.Released)
-            Ask("focus", _open);
+        Ask("focus", _open);
     }
 
     private void Ask(string name, PageRoom? room, string fields = "", Action<JsonElement>? answered = null)

@@ -32,13 +32,12 @@ internal sealed class Workday : IDisposable
     private long _expected;
 
     /// <param name="floor">Who is in which room.</param>
-    /// <param name="kind">The page that all use.</param>
     /// <param name="nodes">Where they connect.</param>
     /// <param name="rate">Messages a second of all users together.</param>
     /// <param name="movesAround">
     /// Users type, change rooms and reconnect. Else all stay in their first room, and only send and read.
     /// </param>
-    public Workday(Floor floor, PageKind kind, IReadOnlyList<Uri> nodes, int rate, bool movesAround)
+    public Workday(Floor floor, IReadOnlyList<Uri> nodes, int rate, bool movesAround)
     {
         _floor = floor;
         _rate = rate;
@@ -52,7 +51,7 @@ internal sealed class Workday : IDisposable
         ];
 
         Device DeviceOf(int user, int node) =>
-            new(kind, Floor.NameOf(user), floor.WatchedBy(user), nodes, node % nodes.Count);
+            new(Floor.NameOf(user), floor.WatchedBy(user), nodes, node % nodes.Count);
     }
 
     /// <summary>First the one of each user.</summary>

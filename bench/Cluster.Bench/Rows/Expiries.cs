@@ -38,7 +38,7 @@ internal static class Expiries
         await SleepingRooms.CopyRoomAsync(store, options.Rooms - 1).ConfigureAwait(false);
 
         await using var node = await BenchNode
-            .StartAsync("bench", folder.Path, server?.ConnectionString)
+            .StartAsync("bench", folder.Path, server?.ConnectionString, "--Cluster:Retention:JournalAge=365 days")
             .ConfigureAwait(false);
         await node.Rooms.JoinAsync("awake", "ann").ConfigureAwait(false);
         var (started, said) = (Stopwatch.GetTimestamp(), new Latencies());

@@ -47,7 +47,15 @@ internal static class Floods
 
     private static async Task<NodeSet> StartAsync(string folder)
     {
-        var nodes = new NodeSet(1, Servers.Sample, Directory.CreateDirectory(folder).FullName);
+        // Without the limits for one user, the node must bound what any number of users could make it hold.
+        var nodes = new NodeSet(
+            1,
+            Servers.Sample,
+            Directory.CreateDirectory(folder).FullName,
+            postgres: null,
+            "--Cluster:Limits:UserConnections=0",
+            "--Cluster:Limits:UserOpenMessages=0"
+        );
         Environment.SetEnvironmentVariable("DOTNET_GCHeapHardLimit", HeapLimit);
         try
         {

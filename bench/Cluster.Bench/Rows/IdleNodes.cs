@@ -31,9 +31,7 @@ internal static class IdleNodes
         var floor = Floor.Mixed(users);
         await using var cluster = new OfficeCluster(options, folder, options.Nodes);
         await cluster.StartAsync(floor, unread: 10).ConfigureAwait(false);
-        using var day = new Workday(floor, PageKind.Present, cluster.Addresses, rate: 100, movesAround: true);
-        foreach (var device in day.Devices)
-            device.Use(page => page.ChecksByPresence = options.ByPresence);
+        using var day = new Workday(floor, cluster.Addresses, rate: 100, movesAround: true);
         await cluster.WelcomeAsync(day).ConfigureAwait(false);
         using (var talk = new CancellationTokenSource(TimeSpan.FromSeconds(3)))
             await day.WorkAsync(talk.Token).ConfigureAwait(false);

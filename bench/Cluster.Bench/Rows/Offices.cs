@@ -49,8 +49,7 @@ internal static class Offices
             options,
             $"{plan.Floor.Members.Count} rooms are ready after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"
         );
-        var kind = options.Released ? PageKind.Released : PageKind.Present;
-        using var day = new Workday(plan.Floor, kind, cluster.Addresses, plan.Rate, plan.MovesAround);
+        using var day = new Workday(plan.Floor, cluster.Addresses, plan.Rate, plan.MovesAround);
         await cluster.WelcomeAsync(day).ConfigureAwait(false);
         Tell(options, $"{day.Devices.Count} pages are open after {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
         await WhileWorkingAsync(day, () => Task.Delay(TimeSpan.FromSeconds(options.WarmUpSeconds)))
@@ -90,7 +89,6 @@ internal static class Offices
                 ["rooms"] = plan.Floor.Members.Count,
                 ["unread"] = plan.Unread,
                 ["messages_per_s"] = plan.Rate,
-                ["page"] = options.Released ? "released" : "present",
                 ["inbox"] = options.Inbox,
                 ["server"] = options.IsTemplate ? "template" : "sample",
                 ["store"] = options.Postgres ? "postgres" : "sqlite",

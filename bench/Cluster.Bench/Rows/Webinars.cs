@@ -47,7 +47,9 @@ internal static class Webinars
             .ToList();
         try
         {
-            await clients[0].JoinAsync(plan: new() { ["webinar"] = isWebinar }).ConfigureAwait(false);
+            await clients[0]
+                .JoinAsync(plan: new() { ["webinar"] = isWebinar, ["lobby"] = false })
+                .ConfigureAwait(false);
             foreach (var speaker in clients[1..OnStage])
             {
                 await speaker.JoinAsync().ConfigureAwait(false);

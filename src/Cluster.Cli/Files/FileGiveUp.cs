@@ -36,7 +36,7 @@ internal sealed class FileGiveUp(FileContents contents, FileProgress progress)
     public async Task<string?> ChooseAsync(List<string>? ids, CancellationToken cancel)
     {
         if (!await contents.Tables.TableExistsAsync(contents.Tables.GivenUp).ConfigureAwait(false))
-            return "No node of release 0.4.0 or newer has used this database. Start one first.";
+            return "No node of this version has used this database. Start one first.";
         var inventory = new FileInventory(contents);
         var previous = new PreviousCopies(contents);
         var unknown = new UnknownCopies(contents, previous);

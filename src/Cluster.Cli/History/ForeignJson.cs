@@ -26,7 +26,11 @@ internal static class ForeignJson
             using var content = folder.Open(path);
             var bytes = new byte[length];
             content.ReadExactly(bytes);
-            return JsonElement.Parse(ForeignFile.Decode(bytes), s_options);
+            return JsonElement.Parse(
+                TextFile.TryDecode(bytes, TextFile.StrictUtf8)
+                    ?? throw place.Error("the file is not UTF-8. Save it as UTF-8."),
+                s_options
+            );
         }
         catch (JsonException cause)
         {

@@ -2,28 +2,21 @@ using System.CommandLine;
 using ActorCluster.Common;
 using ActorCluster.History;
 using ActorCluster.Hosting;
-using ActorCluster.Legacy;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
-using Microsoft.Extensions.Logging.Abstractions;
+using ActorCluster.Upgrades;
 
 namespace ActorCluster.Cli.History;
 
 /// <summary>What the tool finds in the database of an export or an import.</summary>
 internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables, EventRetention Retention)
 {
-    /// <inheritdoc cref="HistorySite.OlderNode" />
-    public string? OlderNode { get; init; }
-
-    /// <summary>False if the age is only the default, which must not hide anything from an export.</summary>
-    public bool IsAgeKnown { get; init; }
-
     /// <summary>Whether no node and no import has used the database.</summary>
     public bool IsNew => Tables.Count == 0;
 
     /// <summary>
-    /// The retention is that of the running nodes, or else of the environment, the last node, or the default.
+    /// The retention is that of the running nodes, or else of the environment or the last node.
     /// </summary>
     public static async Task<ToolSite> ReadAsync(StoreAddress store)
     {
@@ -34,23 +27,17 @@ internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables,
         {
             return await StoreOption.ReadAsync(store, WithNodesAsync).ConfigureAwait(false);
         }
-        catch (ClassicStoreException)
+        catch (UnusedDatabaseException)
         {
-            await using var connection = new StoreConnection(store);
-            return await connection.ReadAsync(db => ClassicStore.Create(store, db).ExistsAsync()).ConfigureAwait(false)
-                ? throw new RejectionException(
-                    "the database is the classic engine's. Start a node on it first, which migrates it."
-                )
-                : site;
+            return site;
         }
     }
 
     /// <summary>Creates the missing tables, as a starting node does.</summary>
     public Task PrepareAsync()
     {
-        var takeOver = ClassicRoom.CreateTakeOver(Store, _ => { }, NullLogger.Instance, TimeProvider.System);
         return IsNew
-            ? ClusterSchema.PrepareAsync(Store, takeOver, Reject)
+            ? ClusterSchema.PrepareAsync(Store, TakeOver.Unlogged(Store), Reject)
             : StorePreparation.RunAsync(Store, ClusterSchema.All, Reject);
 
         static void Reject(string reason) => throw new RejectionException($"{reason}. Try again.");
@@ -59,9 +46,9 @@ internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables,
     /// <summary>Opens the database. Dispose the journal, and the writer if it was used.</summary>
     public HistorySite Open(ParseResult parseResult)
     {
-        var journal = new RoomJournal(Store, IsAgeKnown ? Retention.Age : TimeSpan.Zero);
+        var journal = new RoomJournal(Store, () => Retention);
         FileOption.Configure(parseResult, journal.Files.Contents);
-        return new(journal, new JournalStore(Store), Retention, DateTimeOffset.UtcNow) { OlderNode = OlderNode };
+        return new(journal, new JournalStore(Store), Retention, DateTimeOffset.UtcNow);
     }
 
     private static ToolSite WithoutNodes(StoreAddress store, EventRetention? last)
@@ -72,26 +59,23 @@ internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables,
         var settings = NodeEnvironment.Read("Cluster:Retention:");
         if (ClusterOptionsBinder.Bind(options, settings) is [var error, ..])
             throw new RejectionException(error);
-        return new(store, new HashSet<string>(), new(options.Retention.JournalAge, options.Retention.JournalRows))
-        {
-            IsAgeKnown = last is not null || settings.ContainsKey("Cluster:Retention:JournalAge"),
-        };
+        return new(store, new HashSet<string>(), new(options.Retention.JournalAge, options.Retention.JournalRows));
     }
 
     private static async Task<ToolSite> WithNodesAsync(StoreView view)
     {
+        await view.RejectTooOldNodesAsync().ConfigureAwait(false);
         var running = await view.RunningNodesAsync().ConfigureAwait(false);
         var last = (await view.RowsAsync("roles", "ac_life", "ORDER BY place DESC").ConfigureAwait(false))
-            .Select(node => HistoryFeature.RetentionIn($"{node!["roles"]}"))
+            .Select(node => EventRetention.AnnouncedIn($"{node!["roles"]}"))
             .FirstOrDefault(retention => retention is not null);
         var site = WithoutNodes(view.Address, last);
         return site with
         {
             Tables = view.Tables,
-            Retention = EventRetention.StrictestOf([
-                .. running.Select(node => HistoryFeature.RetentionIn(node.Roles)).OfType<EventRetention>(),
+            Retention = EventRetention.LongestOf([
+                .. running.Select(node => EventRetention.AnnouncedIn(node.Roles)).OfType<EventRetention>(),
             ]) ?? site.Retention,
-            OlderNode = running.Find(node => !CommaList.Split(node.Roles).Contains(HistoryFeature.Capability)).Name,
         };
     }
 }

@@ -9,6 +9,8 @@ namespace ActorCluster.Cli.History;
 /// <param name="Names">The display name of each new id, from a third column whose heading ends with "name".</param>
 internal sealed record UserCsv(Dictionary<string, string> Ids, Dictionary<string, string> Names)
 {
+    public const string EncodingFlag = "--encoding";
+
     private const int BytesMax = 64 << 20;
 
     private static readonly char[] s_separators = ['\t', ';', ','];
@@ -19,7 +21,7 @@ internal sealed record UserCsv(Dictionary<string, string> Ids, Dictionary<string
 
     /// <summary>A row without a new id maps nobody.</summary>
     /// <exception cref="HistoryException">The file is invalid.</exception>
-    public static UserCsv Read(string path)
+    public static UserCsv Read(string path, string? encodingName)
     {
         var place = new ArchivePlace(path);
         if (new FileInfo(path) is not { Exists: true, Length: <= BytesMax })
@@ -27,8 +29,10 @@ internal sealed record UserCsv(Dictionary<string, string> Ids, Dictionary<string
         var bytes = File.ReadAllBytes(path);
         if (bytes.AsSpan().StartsWith("PK\u0003\u0004"u8))
             throw place.Error("this is a workbook. Save it as CSV.");
-        var text = ForeignFile.Decode(bytes);
-        var first = text.TrimStart('\n').Split('\n', 2)[0];
+        var encoding = TextFile.EncodingOf(encodingName, EncodingFlag);
+        var text = TextFile.TryDecode(bytes, encoding)
+            ?? throw place.Error(TextFile.DescribeMismatch(encoding, EncodingFlag));
+        var first = text.TrimStart('\r', '\n').Split(['\r', '\n'], 2)[0];
         var separator = first is ['s', 'e', 'p', '=', var declared]
             ? declared
             : s_separators.MaxBy(one => first.Count(one));

@@ -29,8 +29,8 @@ internal sealed class PostgresRestore : RestoreMethod
                 $"The backup was made from PostgreSQL {backup.Manifest.PostgresVersion}, and this server is {server}. "
                     + "Restore it into that version or a newer one."
             );
-        // Release 0.2.0 recorded no server version, and may have made the dump with a pg_dump that is newer than the
-        // server. Such a dump needs an equally new pg_restore, so the program's version is not checked then.
+        // A backup that records no server version may have been made by a pg_dump that is newer than the server.
+        // Such a dump needs an equally new pg_restore, so the program's version is not checked then.
         if (backup.Manifest.PostgresVersion > 0)
             await PostgresTools.EnsureServerVersionAsync(target, "pg_restore", cancel).ConfigureAwait(false);
         if (!backup.IsPostgres)

@@ -17,8 +17,8 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
     public bool Matches(Backup backup) => Sha256 == backup.Manifest.Sha256;
 
     /// <summary>
-    /// Reads the marker, or returns null if the database has none. Release 0.3.0 created the marker table without a
-    /// row; the marker that is returned for such a table matches no backup.
+    /// Reads the marker, or returns null if the database has none. For a marker table without a row, it returns a
+    /// marker that matches no backup.
     /// </summary>
     public static async Task<RestoreMarker?> ReadAsync(BulkConnection target)
     {
@@ -44,7 +44,7 @@ internal sealed record RestoreMarker(string Sha256, string MadeAt, bool HasTable
             // "backup" is the SHA-256 of the backup's database copy.
             new($"CREATE TABLE {table}(backup TEXT PRIMARY KEY, made_at TEXT NOT NULL, has_tables INTEGER NOT NULL)"),
             new(
-                $"INSERT INTO {table} VALUES(@backup, @at, @tables)",
+                $"INSERT INTO {table}(backup, made_at, has_tables) VALUES(@backup, @at, @tables)",
                 ("backup", backup.Manifest.Sha256),
                 ("at", $"{backup.Manifest.MadeAt:u}"),
                 ("tables", hasTables ? 1 : 0)

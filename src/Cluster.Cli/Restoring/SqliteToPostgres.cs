@@ -23,7 +23,7 @@ internal static class SqliteToPostgres
         var tables = await source.TablesAsync().ConfigureAwait(false);
         await Migrations.ApplyAsync(target.Db, target.Address, [.. schema, LeaseTable.Schema]).ConfigureAwait(false);
         // This release's migrations have just run to create the tables, and are recorded as applied. The source may
-        // come from an older release, whose rows still need some of them. So delete those records. The source's own
+        // lack some of them, which its rows still need. So delete those records. The source's own
         // records are copied below, and the first node then runs the missing migrations on the copied rows.
         await target.Db.RunAsync($"DELETE FROM {target.Address.Table(Migrations.Table)}").ConfigureAwait(false);
         foreach (var table in tables.Where(t => t.StartsWith(ClusterTables.SamplePrefix, StringComparison.Ordinal)))

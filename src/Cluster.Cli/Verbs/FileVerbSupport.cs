@@ -24,8 +24,7 @@ internal static class FileVerbSupport
     /// <summary>
     /// The option by which the operator confirms that the tool uses the nodes' own file store, although that store
     /// looks like an outdated copy of it. A verb that has this option rejects such a store unless the option is set.
-    /// The verbs without the option only warn, so that scripts written for release 0.3.0, which do not pass it, keep
-    /// working.
+    /// The verbs without the option only warn.
     /// </summary>
     public static readonly Option<bool> SameStore = new("--same-store")
     {

@@ -1,8 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using ActorCluster.Background;
 using ActorCluster.Cli.Files;
-using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
 using static ActorCluster.Cli.Verbs.FileVerbSupport;
@@ -176,26 +174,7 @@ internal static class FilesVerb
     {
         var target = contents.Stores.Get(parseResult.GetRequiredValue(s_to).Trim());
         if (target is GuardedFileStore externalStore)
-        {
-            if (await FindNodeWithoutAsync(contents, FileStores.Capability).ConfigureAwait(false) is { } node)
-                throw new RejectionException(
-                    $"{node} runs a version that reads files only from the database. Update it first."
-                );
             await externalStore.EnsureWritableAsync().ConfigureAwait(false);
-        }
-
-        // Nodes announce the features that they support as capabilities. This one serves as a version check: a node
-        // without it runs release 0.3.0 or older.
-        if (await FindNodeWithoutAsync(contents, TaskPlacement.Capability).ConfigureAwait(false) is { } olderNode)
-        {
-            await NoteAsync(
-                    parseResult,
-                    $"{olderNode} runs 0.3.0, which deletes a moved file's old copy after 10 minutes "
-                        + "without comparing the new one. "
-                        + "Update it first, or make a backup before the move and run check --contents after it."
-                )
-                .ConfigureAwait(false);
-        }
 
         await using var toolLock = await FileToolLock.TakeAsync(contents.Tables.Store).ConfigureAwait(false);
         var tally = LongOperation.CreateVerboseTally(parseResult);
@@ -233,15 +212,4 @@ internal static class FilesVerb
             addedElsewhere > 0 ? 1 : 0
         );
     }
-
-    /// <summary>
-    /// Returns the name of a running node that does not announce the capability (the name of a feature that it
-    /// supports), or null if there is no such node.
-    /// </summary>
-    private static Task<string?> FindNodeWithoutAsync(FileContents contents, string capability) =>
-        StoreOption.ReadAsync<string?>(contents.Tables.Store, async store =>
-            (await store.RunningNodesAsync().ConfigureAwait(false))
-                .Find(node => !CommaList.Split(node.Roles).Contains(capability))
-                .Name
-        );
 }

@@ -31,6 +31,11 @@ internal static class HistoryVerb
             "A CSV file with two columns: a user's id, e-mail address or name in the source, and their id here.",
     };
 
+    private static readonly Option<string> s_encoding = new(UserCsv.EncodingFlag)
+    {
+        Description = "The encoding of that file, such as windows-1252 or shift_jis. Default: UTF-8.",
+    };
+
     private static readonly Option<bool> s_dryRun = new("--dry-run")
     {
         Description = "Changes nothing, and reports what would happen.",
@@ -68,6 +73,7 @@ internal static class HistoryVerb
                     s_path,
                     s_format,
                     s_users,
+                    s_encoding,
                     s_dryRun,
                     s_roomPrefix,
                     s_append,
@@ -147,7 +153,9 @@ internal static class HistoryVerb
                 $"--format is '{other}'; give slack or acs, or omit it for an archive."
             ),
         };
-        var users = parseResult.GetValue(s_users) is { } csv ? UserCsv.Read(csv) : new([], []);
+        var users = parseResult.GetValue(s_users) is { } csv
+            ? UserCsv.Read(csv, parseResult.GetValue(s_encoding))
+            : new([], []);
         var options = new HistoryImportOptions
         {
             IsDryRun = parseResult.GetValue(s_dryRun),
@@ -168,7 +176,7 @@ internal static class HistoryVerb
                 .ConfigureAwait(false);
         if (options.IsDryRun)
             RequireCurrentTables(site);
-        else if (site.OlderNode is null)
+        else
             await site.PrepareAsync().ConfigureAwait(false);
         return await ImportAsync(parseResult, site, path, read, options).ConfigureAwait(false);
     }
@@ -220,9 +228,7 @@ internal static class HistoryVerb
     private static void RequireCurrentTables(ToolSite site)
     {
         if (!site.Tables.Contains(RoomStarts.Name))
-            throw new RejectionException(
-                $"no node of release 0.4.0 or later has used {StoreLocation.Describe(site.Store)}."
-            );
+            throw new RejectionException($"no node of this version has used {StoreLocation.Describe(site.Store)}.");
     }
 
     private static async Task<HistoryReport> RunAsync(

@@ -27,6 +27,10 @@ internal static class ImportVerb
         {
             Description = "Also shows the settings of the named node. Default: the node that factory.xml names.",
         };
+        var encoding = new Option<string>("--encoding")
+        {
+            Description = "The encoding of cam.ini, such as windows-1252 or shift_jis. Default: UTF-8.",
+        };
         var verb = new Command(
             "import",
             "Shows the cluster settings derived from cam.ini, loadbalance.xml and factory.xml. "
@@ -35,10 +39,21 @@ internal static class ImportVerb
         {
             files,
             node,
+            encoding,
         };
         verb.SetAction(parseResult =>
         {
-            var imported = ImportResult.FromFiles([.. parseResult.GetRequiredValue(files).Select(ForeignFile.Read)]);
+            var imported = ImportResult.FromFiles([
+                .. parseResult
+                    .GetRequiredValue(files)
+                    .Select(path =>
+                        ForeignFile.Read(path) with
+                        {
+                            EncodingName = parseResult.GetValue(encoding),
+                            EncodingSetting = encoding.Name,
+                        }
+                    ),
+            ]);
             if ((parseResult.GetValue(node) ?? imported.Node) is { } name)
                 imported.SelectNode(name);
             Validate(imported);
@@ -47,7 +62,7 @@ internal static class ImportVerb
             var folderError = imported.ValidateBackupFolder(
                 imported.Settings.GetValueOrDefault("Cluster:Backup:Folder") ?? ""
             );
-            List<string> warnings = [.. imported.Warnings];
+            List<string> warnings = [.. imported.Mistakes];
             if (folderError is not null)
                 warnings.Add($"A node on this machine would fail to start: {folderError}");
             var result = new JsonObject

@@ -65,8 +65,7 @@ internal static class NodeVerbs
             ),
             ActionVerb(
                 "move",
-                "Moves a room with its shard, or a conference, to another node. "
-                    + "With --from STORE --to STORE it moves a database of the classic engine instead.",
+                "Moves a room with its shard, or a conference, to another node.",
                 Operand("room", "The room's name. The other rooms of its shard move with it.", isRequired: false),
                 Flag("--shard", "The shard to move, instead of a room."),
                 Flag("--conference", "The conference to move, instead of a room."),
@@ -130,12 +129,7 @@ internal static class NodeVerbs
                     Flag("--id", "A UUID as the job's id. Submitting the same id again queues nothing."),
                     Flag("--delay", "How long the job waits before it starts, such as 10m; up to 366 days."),
                 ],
-                // A node of 0.4.0 would ignore the delay, but rejects an action that it does not know.
-                (parseResult, arguments) =>
-                    new NodeClient(parseResult).RunActionAsync(
-                        arguments["delay"] is null ? "submit" : "submit-later",
-                        arguments
-                    )
+                (parseResult, arguments) => new NodeClient(parseResult).RunActionAsync("submit", arguments)
             )
         );
         verb.Add(

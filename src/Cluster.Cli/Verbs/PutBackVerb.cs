@@ -14,15 +14,15 @@ internal static class PutBackVerb
     private static readonly Option<string[]> s_replaceChanged = new("--replace-changed")
     {
         Description =
-            "Also replaces a file that differs from its backup but has no hash, "
-            + $"because it was stored before release 0.4.0. Give its id, or {FilePutBack.All}. May be repeated.",
+            "Also replaces a file that differs from its backup but was stored without a hash. "
+            + $"Give its id, or {FilePutBack.All}. May be repeated.",
         HelpName = "ID",
     };
     private static readonly Option<string[]> s_take = new("--take")
     {
         Description =
             "Uses the unknown object KEY as the content of the lost file ID, if their lengths match. "
-            + "For files stored before release 0.4.0, which have no hash. May be repeated.",
+            + "For files that were stored without a hash. May be repeated.",
         HelpName = "ID=KEY",
     };
     private static readonly Option<bool> s_thenGiveUp = new("--give-up")

@@ -146,7 +146,7 @@ internal static class UserVerb
                 ? progress
                 : $"{progress} An erasure is failing and being retried: {failing["lastError"]}";
         }
-        catch (RejectionException cause) // Nodes of release 0.3.0 have no tasks view.
+        catch (RejectionException cause)
         {
             return $"{progress} The node does not report whether it is failing: {cause.Message}";
         }

@@ -127,18 +127,17 @@ public sealed class ClientOutbox
             return;
         }
 
-        var isKeyed = _driver.ReadSession(static session => session.TakesOutboxKeys);
         try
         {
             if (_time.GetUtcNow() - entry.At > s_ageMax)
                 throw new CommandRefusedException(ErrorCodes.Outdated, "The message has waited for 23 hours.");
-            if (entry.IsRepeatable is { } wasKeyed && !(wasKeyed && isKeyed))
+            if (entry.IsRepeatable is false)
                 throw new CommandRefusedException(ErrorCodes.ClientReset, "The message may have arrived.");
             if (entry.IsRepeatable is null)
-                await ChangeAsync(entry.Key, current => current with { IsRepeatable = isKeyed }).ConfigureAwait(false);
+                await ChangeAsync(entry.Key, current => current with { IsRepeatable = true }).ConfigureAwait(false);
             var fields = entry.FieldsFor(_time.GetUtcNow() - entry.At > s_freshFor) with
             {
-                OutboxKey = isKeyed ? $"{entry.Key:N}" : null,
+                OutboxKey = $"{entry.Key:N}",
             };
             await _sender.SendAsync(CommandKind.Say, entry.Message.Room, fields, cancel).ConfigureAwait(false);
             await DiscardAsync(entry.Key).ConfigureAwait(false);

@@ -12,8 +12,8 @@ public sealed record ConferencePlan
     /// <summary>The maximum number of simultaneous participants; 0 for as many as the server allows.</summary>
     public int PeopleMax { get; init; }
 
-    /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
-    public bool Lobby { get; init; }
+    /// <summary>Whether users who join for the first time wait until a host admits them; true by default.</summary>
+    public bool Lobby { get; init; } = true;
 
     /// <summary>Whether only hosts, and the participants whom they bring on stage, can send audio and video.</summary>
     public bool Webinar { get; init; }

@@ -52,7 +52,7 @@ internal sealed class AdminFeature(NodeState node, ImmutableArray<string> config
     {
         var table = node.Store.Table(SecretTable);
         await db.RunAsync(
-                $"INSERT INTO {table} VALUES(1, @secret) ON CONFLICT DO NOTHING",
+                $"INSERT INTO {table}(one, secret) VALUES(1, @secret) ON CONFLICT DO NOTHING",
                 ("secret", RandomNumberGenerator.GetHexString(64))
             )
             .ConfigureAwait(false);

@@ -30,7 +30,7 @@ internal sealed class AuditTable(StoreAddress store, StoreSession db)
         db.RunAllAsync([
             new(
                 $"""
-                INSERT INTO {_table}
+                INSERT INTO {_table}(id, at, who, node, what, outcome)
                 VALUES(@id, {store.Sql.NowMs}, @who, @node, @what, @outcome)
                 ON CONFLICT (id) DO UPDATE SET outcome = excluded.outcome
                 """,

@@ -16,14 +16,9 @@ internal sealed class ConditionViews(NodeState node, AdminSources sources, Store
     {
         var stored = await new ConditionTable(node.Store, db).ReadAsync().ConfigureAwait(false);
         var coded = await FindingTable.ReadCodedAsync(db, node.Store).ConfigureAwait(false);
-        var uncoded = await FindingTable.ByIncarnationAsync(db, node.Store).ConfigureAwait(false);
         var conditions = Condition.Of([
             .. sources.Diagnostics.Findings.Select(finding => (node.Name, finding)),
             .. coded.Where(found => found.Node != node.Name),
-            .. from member in node.Snapshot.Members
-            where !member.Has(ConditionsFeature.Capability)
-            from finding in uncoded[member.Id]
-            select (member.Name, finding),
         ]);
         var open = stored.Where(known => known.IsOpen).ToDictionary(known => known.Key);
         var rows = ViewFormat.Table(conditions.UnionBy(open.Values, condition => condition.Key), condition => new()

@@ -69,7 +69,7 @@ internal sealed class FeedOperations(NodeState node)
         node.Snapshot.Members.FirstOrDefault(incarnation => incarnation.Id == handler.IncarnationId);
 
     /// <summary>
-    /// Returns the reason why a handler cannot receive requests; null if it runs on a node that accepts them.
+    /// Returns the reason why a handler cannot receive requests; null if it runs on a node.
     /// </summary>
     /// <exception cref="ArgumentException">There is no such handler.</exception>
     private async Task<string?> CheckReachableAsync(string name)
@@ -82,13 +82,7 @@ internal sealed class FeedOperations(NodeState node)
                 $"There is no feed handler '{name}'; the handlers are "
                     + $"{string.Join(", ", handlers.Select(candidate => candidate.Name).DefaultIfEmpty("none"))}."
             );
-        if (FindHostOf(handler) is not { } host)
-            return $"Feed handler {name} is not running on any node.";
-        return host.Has(FeedFeature.Capability)
-            ? null
-            : $"Feed handler {name} runs on {host.Name}, which has 0.2.1 installed. "
-                + "That release cannot retry or skip events. "
-                + $"Update that node, or run: actorcluster switch {FeedFeature.ControllerPrefix}{name} --to NODE";
+        return FindHostOf(handler) is null ? $"Feed handler {name} is not running on any node." : null;
     }
 
     private async Task<Outcome> RequestAsync(string request, string handler, Guid id)

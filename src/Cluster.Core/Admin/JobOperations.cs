@@ -1,4 +1,3 @@
-using ActorCluster.Diagnostics;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using PreparedAction = (string Description, System.Func<System.Threading.Tasks.Task<ActorCluster.Admin.Outcome>> Run);
@@ -76,11 +75,6 @@ internal sealed class JobOperations(NodeState node, IJobs jobs, JobClient client
 
     private async Task<Outcome> RetryAllAsync(string kind)
     {
-        if (node.MemberWithout(ConditionsFeature.Capability) is { } older)
-            return new(
-                false,
-                $"{older} runs an older release, which does not record whose workflow has gone on. Update it, or retry by id."
-            );
         var (failed, ignored) = await node
             .AdminConnection.ReadAsync(db => new FailedJobs(node.Store, db).CountAsync(kind))
             .ConfigureAwait(false);

@@ -1,4 +1,3 @@
-using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 
@@ -28,7 +27,6 @@ internal static class RetiredNode
         )
             return new(false, $"{name} is a member. Stop it first.");
 
-        await db.RunAllAsync([KeyIndex.BeforeForgetting(store, name)]).ConfigureAwait(false);
         var changedCount = await db.RunAsync(
                 $"DELETE FROM {incarnations} WHERE lower(name) = lower(@name) AND state = 'Out'",
                 ("name", name)

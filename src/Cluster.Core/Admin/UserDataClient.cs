@@ -96,12 +96,6 @@ internal sealed class UserDataClient(
     public (string Description, Func<Task<Outcome>> Run) PrepareErasure(string user) =>
         ($"erase user {ValidateId(user)}", async () =>
         {
-            // An older node might carry out the erasure, and would leave the user's entities.
-            if (
-                kinds.Kinds.Any(kind => kind.HasOwners)
-                && node.MemberWithout(EntityKindsFeature.Capability) is { } outdated
-            )
-                throw EntityKindsFeature.OutdatedFailure(outdated);
             await RequireKnownAsync(user, CancellationToken.None).ConfigureAwait(false);
             await node.AdminConnection.TransactAsync(db => _table.RequestAsync(db, user)).ConfigureAwait(false);
             return new Outcome(

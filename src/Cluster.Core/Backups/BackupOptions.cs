@@ -37,9 +37,9 @@ public sealed class BackupOptions
 
     /// <summary>
     /// Nodes warn if the last backup is older than this. Set it on all nodes if the tool makes your backups, such as to
-    /// <c>26h</c> for daily ones. With 0, nodes do not warn that backups have stopped.
+    /// <c>26h</c> for daily ones. With 0, nodes do not warn that backups have stopped, or that none was made.
     /// </summary>
-    /// <value>None, so nodes warn only if scheduled backups stop</value>
+    /// <value>None, so nodes warn if scheduled backups stop, or if no backup was ever made</value>
     public TimeSpan? MaxAge { get; set; }
 
     /// <summary>Returns the first scheduled time after a moment, or null if there is none.</summary>

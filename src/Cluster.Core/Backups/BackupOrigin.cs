@@ -38,14 +38,14 @@ internal static class BackupOrigin
     }
 
     /// <summary>
-    /// Stores a new restore id. It creates the table first, because the backup of an older release lacks it.
+    /// Stores a new restore id. It creates the table first, because a backup may lack it.
     /// </summary>
     public static Task RenewAsync(BulkConnection target) =>
         target.Db.RunAllAsync([
             new(Statements(target.Address).Single()),
             new(
                 $"""
-                INSERT INTO {target.Address.Table(Table)} VALUES(1, @id)
+                INSERT INTO {target.Address.Table(Table)}(one, id) VALUES(1, @id)
                 ON CONFLICT (one) DO UPDATE SET id = excluded.id
                 """,
                 ("id", $"{Guid.NewGuid():n}")

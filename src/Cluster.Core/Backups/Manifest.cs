@@ -9,17 +9,17 @@ namespace ActorCluster.Backups;
 /// Describes a backup. It is stored as <c>manifest.json</c> in the backup's folder, so the property names are a stored
 /// format.
 /// </summary>
-/// <param name="Format">The format version. It increases with each change that an older release could not read.</param>
+/// <param name="Format">The format version. It increases with each change that its readers must know.</param>
 /// <param name="Store">The database's id, which never changes.</param>
 /// <param name="Schema">The PostgreSQL schema, or empty if the copy is an SQLite file.</param>
 /// <param name="MadeAt">
-/// When the database snapshot was taken. In backups of release 0.3.0 and older, it is when the run began.
+/// When the database snapshot was taken.
 /// </param>
 /// <param name="Sha256">The hash of the database copy.</param>
 /// <param name="Rows">The number of rows in each table.</param>
-/// <param name="Origin">The database's <see cref="BackupOrigin"/>; empty in backups of release 0.2.0.</param>
+/// <param name="Origin">The database's <see cref="BackupOrigin"/>; empty if not recorded.</param>
 /// <param name="PostgresVersion">
-/// The major version of the server and of <c>pg_dump</c>; 0 for SQLite and in backups of release 0.2.0.
+/// The major version of the server and of <c>pg_dump</c>; 0 for SQLite and if not recorded.
 /// </param>
 /// <param name="Files">The summary of the backed-up files from outside the database, or null if there are none.</param>
 internal sealed record Manifest(
@@ -53,14 +53,13 @@ internal sealed record Manifest(
     public long BrokenFiles { get; init; }
 
     /// <summary>
-    /// The number of events that are missing from rooms and entities. Backups of release 0.3.0 and older did not
-    /// count them.
+    /// The number of events that are missing from rooms and entities; 0 if they were not counted.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long LostEvents { get; init; }
 
     /// <summary>
-    /// The SHA-256 of the <see cref="DatabaseFileList"/>; null in backups of release 0.3.0 and older.
+    /// The SHA-256 of the <see cref="DatabaseFileList"/>; null if the backup has none.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DatabaseFilesSha256 { get; init; }
@@ -79,7 +78,7 @@ internal sealed record Manifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsStale { get; init; }
 
-    /// <summary>The extensions that a restore creates; null for none, and in backups of 0.3.0 and older.</summary>
+    /// <summary>The extensions that a restore creates; null for none, and if not recorded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PostgresExtension>? Extensions { get; init; }
 

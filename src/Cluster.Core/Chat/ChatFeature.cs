@@ -11,6 +11,8 @@ namespace ActorCluster.Chat;
 internal sealed class ChatFeature(NodeState node, RoomServices rooms)
     : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName)
 {
+    private static bool s_isWarm;
+
     public override IReadOnlyList<WireType> WireTypes => RoomWire.Types;
 
     protected override string ProbeKey => $"\u0001{Node.Name}";
@@ -20,7 +22,8 @@ internal sealed class ChatFeature(NodeState node, RoomServices rooms)
 
     public override Task BeforeJoiningAsync(NodeContext context)
     {
-        if (Plan is not null)
+        // It compiles code, which a process needs only once. PostgreSQL also plans statements for each new connection.
+        if (Plan is not null && (Node.Store.IsPostgres || !Interlocked.Exchange(ref s_isWarm, true)))
             context.WarmUps.Add(RoomWarmUp.RunAsync(context.System, ProbeKey, Rooms.Journal));
         return Task.CompletedTask;
     }

@@ -410,7 +410,7 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
             return RoomRefusal.NotInvited;
         var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
         if (command is not CreateCommand create)
-            return new(created) { Then = Succession.AfterJoinOf(command.User, created.IsOwned) };
+            return new(created) { Then = Succession.AfterCreationBy(command.User, created.IsOwned) };
         created = created with { Type = create.Type, Data = create.Data, SharesHistory = create.SharesHistory };
         return isDirect ? created : created with { Title = create.Title, Topic = create.Topic };
     }
@@ -452,7 +452,8 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
         if (_erased?.IsAbsent(join.User) == true)
             return new JoinedEvent(join.User);
         var reclaimsOwnership = (_isClosed || _members.Count > 0) && Succession.MayReclaim(join.User);
-        var mayEnterPrivate = join.IsAdmin || reclaimsOwnership || _invited.ContainsKey(join.User);
+        var mayEnterPrivate =
+            join.IsAdmin || _invited.ContainsKey(join.User) || (reclaimsOwnership && !Succession.HasInviter());
         if (_kind == RoomKind.Direct || (_kind == RoomKind.Private && !mayEnterPrivate))
             return RoomRefusal.NotInvited;
         if (_banned.Contains(join.User))

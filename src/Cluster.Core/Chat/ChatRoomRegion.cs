@@ -31,7 +31,7 @@ internal static class ChatRoomRegion
     public static Task<IActorRef> StartAsync(
         ActorSystem system,
         RegionPlan plan,
-        RoomSettings settings,
+        CallLimits settings,
         RoomActorSetup actorSetup,
         IShardAllocationStrategy? placement = null
     ) =>

@@ -15,13 +15,23 @@ internal sealed record PinCommand(string User, long MessageSeq, bool IsOff = fal
 {
     public override uint ContentFingerprint => ComputeFingerprint(IsOff ? "unpin" : "pin", number: MessageSeq);
 
+    /// <summary>An expired message cannot be unpinned, so it gives up its pin to a new one.</summary>
+    public override bool NeedsFirstKept => !IsOff;
+
     /// <summary>Decides on the command, given that the message exists and the user may read it.</summary>
     public RoomDecision Decide(RoomKind kind, RoomRole role, PinnedMessages pinned)
     {
         if (role < RoomRole.Moderator && kind != RoomKind.Direct && !IsAdmin)
             return RoomRefusal.NotAllowed;
-        var changesState = pinned.Seqs.Contains(MessageSeq) == IsOff;
-        return changesState ? new PinnedEvent(User, MessageSeq, IsOff) : default(RoomDecision);
+        if (pinned.Seqs.Contains(MessageSeq) != IsOff)
+            return default;
+        var change = new PinnedEvent(User, MessageSeq, IsOff);
+        if (IsOff || pinned.Seqs.Length < PinnedMessages.Max)
+            return change;
+        var oldest = pinned.Seqs.Min();
+        return oldest < FirstKept
+            ? new RoomDecision(change) { First = new PinnedEvent("", oldest, IsOff: true) }
+            : RoomRefusal.TooManyPins;
     }
 }
 
@@ -36,10 +46,7 @@ internal sealed record PinnedEvent(string User, long MessageSeq, bool IsOff) : R
 /// <summary>The sequence numbers of a room's pinned messages, in the order in which they were pinned.</summary>
 internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
 {
-    /// <summary>
-    /// The maximum number of pins. A further pin replaces the oldest instead of being rejected. Otherwise the list
-    /// could stay full forever, because a message that the retention has deleted cannot be unpinned.
-    /// </summary>
+    /// <summary>The maximum number of pins. In stored events, a further one may replace the oldest.</summary>
     public const int Max = 50;
 
     public static readonly PinnedMessages None = new([]);
@@ -56,16 +63,13 @@ internal sealed record PinnedMessages(ImmutableArray<long> Seqs) : IRoomState
 
 internal sealed class PinCodec : IRoomCodec
 {
-    public const string Capability = "actorcluster:pins";
-
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<PinCommand>(
             10,
             "Pin",
             pin => new() { TargetSeq = pin.MessageSeq, Off = pin.IsOff },
-            wire => new(wire.User, wire.TargetSeq, wire.Off),
-            Capability
+            wire => new(wire.User, wire.TargetSeq, wire.Off)
         );
         codecs.Event<PinnedEvent>(
             "room.pinned.v1",

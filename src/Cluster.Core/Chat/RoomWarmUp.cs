@@ -69,9 +69,7 @@ internal static class RoomWarmUp
         // Starts the room's actor, posts messages, queries the room and stops the actor.
         async Task RunActorAsync(int messages, CancellationToken timeout)
         {
-            var actor = system.ActorOf(
-                ChatRoomActor.PropsOf(room, new RoomActorSetup(journal, new EventRetention(TimeSpan.Zero, 0)))
-            );
+            var actor = system.ActorOf(ChatRoomActor.PropsOf(room, new RoomActorSetup(journal)));
             try
             {
                 var client = new ClientId((UInt128)Random.Shared.NextInt64());

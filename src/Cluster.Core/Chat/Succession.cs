@@ -4,22 +4,23 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Chat;
 
 /// <summary>
-/// The rules for roles when members leave and rejoin, such as who becomes the next owner. Its events have an empty
-/// user, because the room itself causes them.
+/// The rules for roles when members leave and rejoin, such as who becomes the next owner. Only a moderator inherits a
+/// room, because an owner has chosen them; nobody gains rights by waiting or joining. The events have an empty user,
+/// because the room itself causes them.
 /// </summary>
 /// <remarks>
-/// When <see cref="ChatRoom"/> applies a leave, it makes the successor an owner even if they are a guest. When it
-/// applies a join, it ignores the user's earlier role. That must not change, or stored rooms would replay to a
-/// different state. So this class only tracks leaves and joins, and corrects the roles by adding events when a new
-/// command is decided. Not thread-safe.
+/// When <see cref="ChatRoom"/> applies a leave, it makes the successor an owner whatever their role. When it
+/// applies a join, it ignores the user's earlier role, and makes them the owner of an empty room. That must not change,
+/// or stored rooms would replay to a different state. So this class only tracks leaves and joins, and corrects the
+/// roles by adding events when a new command is decided. Not thread-safe.
 /// </remarks>
 /// <param name="members">The room's members.</param>
-/// <param name="isBot">Tells whether a user is a program. Like a guest, a bot inherits no room.</param>
+/// <param name="isBot">Tells whether a user is a program. A bot inherits no room.</param>
 internal sealed class Succession(Dictionary<string, RoomMember> members, Func<string, bool> isBot)
 {
     private readonly HashSet<string> _formerGuests = new(StringComparer.Ordinal);
 
-    /// <summary>The owner who left the room empty, or with only guests and bots; empty for none.</summary>
+    /// <summary>The owner who left the room without an heir; empty for none.</summary>
     private string _lastOwner = "";
 
     /// <summary>
@@ -39,6 +40,9 @@ internal sealed class Succession(Dictionary<string, RoomMember> members, Func<st
     public bool MayReclaim(string user) =>
         user == _lastOwner && !members.Values.Any(member => member.Role == RoomRole.Owner);
 
+    /// <summary>Returns whether a person is left who may invite others.</summary>
+    public bool HasInviter() => members.Values.Any(member => member.Role != RoomRole.Guest && !isBot(member.User));
+
     /// <summary>
     /// Returns the events that set the roles after a user has left. A successor who may not inherit keeps their role.
     /// </summary>
@@ -54,19 +58,22 @@ internal sealed class Succession(Dictionary<string, RoomMember> members, Func<st
         return events;
     }
 
+    /// <summary>Returns the event that takes the owner's role from a bot whose join creates the room.</summary>
+    public IReadOnlyList<RoomEvent> AfterCreationBy(string user, bool isOwned) =>
+        isOwned && isBot(user) ? [Appoint(user, RoomAct.Member)] : [];
+
     /// <summary>
     /// Returns the event that corrects a user's role after their join. A former guest and the last owner get theirs
-    /// back. Otherwise, a room that uses the owner role goes to the first person who joins it.
+    /// back. Anybody else is a member, even in an empty room, because its history is not theirs.
     /// </summary>
     public IReadOnlyList<RoomEvent> AfterJoinOf(string user, bool isOwned)
     {
-        if (_formerGuests.Contains(user))
-            return [Appoint(user, RoomAct.Guest)];
-        if (members.Count == 0)
-            return isOwned && isBot(user) && !MayReclaim(user) ? [Appoint(user, RoomAct.Member)] : [];
-        var isFirstPerson =
-            isOwned && !isBot(user) && members.Values.All(other => isBot(other.User) && other.Role != RoomRole.Owner);
-        return isFirstPerson || MayReclaim(user) ? [Appoint(user, RoomAct.Owner)] : [];
+        var applied = isOwned && members.Count == 0 ? RoomAct.Owner : RoomAct.Member;
+        var due =
+            _formerGuests.Contains(user) ? RoomAct.Guest
+            : MayReclaim(user) ? RoomAct.Owner
+            : RoomAct.Member;
+        return due == applied ? [] : [Appoint(user, due)];
     }
 
     /// <summary>Called before a member is removed.</summary>
@@ -105,7 +112,7 @@ internal sealed class Succession(Dictionary<string, RoomMember> members, Func<st
     }
 
     private bool MayInherit(RoomMember member) =>
-        member.Role == RoomRole.Owner || (member.Role != RoomRole.Guest && !isBot(member.User));
+        member.Role == RoomRole.Owner || (member.Role == RoomRole.Moderator && !isBot(member.User));
 
     private IEnumerable<RoomMember> HeirsOf(string user) =>
         members.Values.Where(other => other.User != user && MayInherit(other));

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 
 namespace ActorCluster.ChatRooms;
@@ -73,8 +72,8 @@ public interface IChatRooms
     /// <param name="once">
     /// The idempotency key, which the application keeps with the message; null (the default) for none. A retry with the
     /// same key within a day, even from another process, does not send the message twice, unless 65,536 other keys were
-    /// used in the room since. Only the key is compared: a call with a used key returns the first message's sequence
-    /// number, even if its text or user differs.
+    /// used in the room since. Another message with a used key is rejected with <see cref="RoomRefusal.IdUsed"/>,
+    /// and so is a retry after the message was edited or deleted.
     /// </param>
     /// <param name="cancel">Stops the wait; the message may still be sent.</param>
     /// <returns>The message's sequence number; rejected if the user is not a member or the text is too long.</returns>
@@ -230,7 +229,7 @@ public interface IChatRooms
     /// <inheritdoc cref="CreateAsync" path="/exception" />
     Task<bool> IsMemberAsync(string room, string user, CancellationToken cancel = default);
 
-    /// <summary>Pins a message. A room keeps its 50 newest pins, and a deleted message is unpinned.</summary>
+    /// <summary>Pins a message. A room can have 50 pins. A deleted or expired message gives up its pin.</summary>
     /// <param name="room">The room's name.</param>
     /// <param name="user">A moderator or owner; in a direct conversation, either user.</param>
     /// <param name="seq">The message's sequence number.</param>
@@ -240,22 +239,18 @@ public interface IChatRooms
     /// lacks the role.
     /// </returns>
     /// <exception cref="ChatRoomException">
-    /// Either no reply arrived in time, and the command may have taken effect; or a node runs an older release that
-    /// does not support pinned messages, and nothing has changed.
+    /// No reply arrived in time, and the command may have taken effect.
     /// </exception>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
-    Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> PinMessageAsync(string room, string user, long seq, CancellationToken cancel = default);
 
     /// <summary>Unpins a message.</summary>
     /// <inheritdoc cref="PinMessageAsync" path="/*[not(self::summary)]" />
-    Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> UnpinMessageAsync(string room, string user, long seq, CancellationToken cancel = default);
 
     /// <summary>Returns the pinned messages of a room with their current texts, the newest message first.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<RoomEntry>> PinnedMessagesAsync(string room, CancellationToken cancel = default);
 
     /// <summary>Sends a message that may be a reply, and may have files, a type and data.</summary>
     /// <param name="room">The room's name.</param>
@@ -268,8 +263,7 @@ public interface IChatRooms
     /// it.
     /// </returns>
     /// <exception cref="ChatRoomException">
-    /// Either no reply arrived in time, and the command may have taken effect; or a node runs an older release that
-    /// does not support a type and data, and nothing has changed.
+    /// No reply arrived in time, and the command may have taken effect.
     /// </exception>
     /// <exception cref="ArgumentException">
     /// A name is invalid, or the data exceeds 8 KB or 16 levels of nesting.
@@ -280,7 +274,7 @@ public interface IChatRooms
         ChatMessage message,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Posts a system message, which has no user and no files. Clients cannot send system messages.</summary>
     /// <param name="room">The room's name.</param>
@@ -294,7 +288,7 @@ public interface IChatRooms
         ChatMessage message,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Replaces the text and the data of one of the user's messages. The message keeps its type.</summary>
     /// <param name="room">The room's name.</param>
@@ -312,7 +306,7 @@ public interface IChatRooms
         string text,
         JsonElement data,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Replaces the room's type and data.</summary>
     /// <param name="room">The room's name.</param>
@@ -332,19 +326,18 @@ public interface IChatRooms
         JsonElement? data,
         bool isAdmin = false,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Returns a room's title, topic, type and data; null if the room does not exist.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default) => throw Unsupported();
+    Task<RoomInfo?> InfoAsync(string room, CancellationToken cancel = default);
 
     /// <summary>Lists all public rooms, private rooms and direct conversations, in the database's sort order.</summary>
     /// <param name="after">The last room of the previous page; empty (the default) for the first page.</param>
     /// <param name="limit">The maximum number of rooms, 1 to 500; 100 by default.</param>
     /// <param name="cancel">Stops the wait.</param>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<RoomInfo>> ListAsync(string after = "", int limit = 100, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<RoomInfo>> ListAsync(string after = "", int limit = 100, CancellationToken cancel = default);
 
     /// <summary>Returns a room's newest events before a sequence number, the oldest first.</summary>
     /// <param name="room">The room. A room that does not exist has no history.</param>
@@ -359,7 +352,7 @@ public interface IChatRooms
         long before = long.MaxValue,
         int limit = 100,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Searches one room for a <see cref="SearchQuery.Text">text</see>, and returns the newest messages first.
@@ -380,7 +373,7 @@ public interface IChatRooms
         long before = 0,
         int limit = 20,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Returns a room's members with their roles, in the database's sort order.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
@@ -389,14 +382,14 @@ public interface IChatRooms
         string behind = "",
         int limit = 100,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Notifies the room's clients that a member is typing. Delivery is not guaranteed. Call it every 5 seconds while
     /// the user types.
     /// </summary>
     /// <exception cref="ArgumentException">A name is invalid.</exception>
-    Task TypingAsync(string room, string user, CancellationToken cancel = default) => throw Unsupported();
+    Task TypingAsync(string room, string user, CancellationToken cancel = default);
 
     /// <summary>
     /// Stores a file of 1 byte to <c>Cluster:Files:MaxSize</c> (25 MB by default). Within a day, the user may attach it
@@ -412,7 +405,7 @@ public interface IChatRooms
         string name,
         ReadOnlyMemory<byte> content,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Stores a file as <see cref="UploadAsync"/> does, without holding it in memory. A failure leaves no file behind.
@@ -438,7 +431,7 @@ public interface IChatRooms
         Stream content,
         long length,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Opens a file for reading. The caller disposes the stream. Returns null if no message of the room has a file with
@@ -453,20 +446,18 @@ public interface IChatRooms
     /// damaged or is deleted while it is read.
     /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<Stream?> OpenFileAsync(string room, string fileId, long offset = 0, CancellationToken cancel = default);
 
     /// <summary>Returns the content of a file; null if no message of the room has a file with that id.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default) => throw Unsupported();
+    Task<byte[]?> DownloadAsync(string room, string fileId, CancellationToken cancel = default);
 
     /// <summary>
     /// Searches the messages that a user may read, with filters and paging. A room of which the user is not a member
     /// has no results.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<SearchResult> FindMessagesAsync(string user, SearchQuery query, CancellationToken cancel = default);
 
     /// <summary>Lists the read and unread messages that mention a user in their chat rooms, the newest first.</summary>
     /// <param name="user">
@@ -483,7 +474,7 @@ public interface IChatRooms
         long before = 0,
         int limit = 20,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Lists the public rooms that have members.</summary>
     /// <param name="text">
@@ -501,7 +492,7 @@ public interface IChatRooms
         string after = "",
         int limit = 50,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Returns the users who are invited to a room, in the database's sort order.</summary>
     /// <inheritdoc cref="MembersAsync" path="/*[not(self::summary)]" />
@@ -510,7 +501,7 @@ public interface IChatRooms
         string behind = "",
         int limit = 100,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Blocks or unblocks a user. A blocked user cannot send direct messages to the blocking user, and their clients
@@ -524,12 +515,11 @@ public interface IChatRooms
     /// The sequence number of the change in the two users' direct conversation, or 0 if nothing changed.
     /// </returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> BlockAsync(string user, string other, bool isOff = false, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> BlockAsync(string user, string other, bool isOff = false, CancellationToken cancel = default);
 
     /// <summary>Returns up to 1,000 users whom a user has blocked.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default) => throw Unsupported();
+    Task<IReadOnlyList<string>> BlockedAsync(string user, CancellationToken cancel = default);
 
     /// <summary>
     /// Sends a streamed message, whose text readers see while it is written, and returns when the message has ended.
@@ -565,7 +555,7 @@ public interface IChatRooms
         IAsyncEnumerable<string> pieces,
         StreamOptions? options = null,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Ends an open streamed message, which keeps its text so far. The user must be its author, the author of the
@@ -573,16 +563,14 @@ public interface IChatRooms
     /// </summary>
     /// <returns>The sequence number of the change, or 0 if the message was not open.</returns>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<RoomReply> StopMessageAsync(string room, string user, long seq, CancellationToken cancel = default);
 
     /// <summary>
     /// Watches a streamed message. Yields the message with its text so far, again whenever the text grows, and a last
     /// time when the message has ended.
     /// </summary>
     /// <returns>One entry for a message that is not open, and none if there is no such message.</returns>
-    IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default) =>
-        throw Unsupported();
+    IAsyncEnumerable<RoomEntry> WatchMessageAsync(string room, long seq, CancellationToken cancel = default);
 
     /// <summary>
     /// Returns the newest messages before an event, the oldest first, without the room's other events.
@@ -604,7 +592,7 @@ public interface IChatRooms
         int limit = 100,
         string? reader = null,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>Replaces the text of a system message, and its data unless <paramref name="data"/> is null.</summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
@@ -614,7 +602,7 @@ public interface IChatRooms
         string text,
         JsonElement? data = null,
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Creates a private room whose members may read the messages from before their join. That cannot be changed.
@@ -626,7 +614,7 @@ public interface IChatRooms
         string title = "",
         string topic = "",
         CancellationToken cancel = default
-    ) => throw Unsupported();
+    );
 
     /// <summary>
     /// Deletes a public or private room with its messages, files and members. The user must be an owner, unless
@@ -638,12 +626,7 @@ public interface IChatRooms
     /// <c>ListenAsync</c>, <c>WatchMessageAsync</c>, <c>OpenFileAsync</c> and a user's export still reach them.
     /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<RoomReply> DeleteRoomAsync(
-        string room,
-        string user,
-        bool isAdmin = false,
-        CancellationToken cancel = default
-    ) => throw Unsupported();
+    Task<RoomReply> DeleteRoomAsync(string room, string user, bool isAdmin = false, CancellationToken cancel = default);
 
     /// <summary>
     /// Like <see cref="RoomsOfAsync"/>, with each room's <see cref="OwnRoom.LastMessage"/>.
@@ -654,36 +637,23 @@ public interface IChatRooms
     /// and has no text.
     /// </remarks>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<OwnRoom>> InboxOfAsync(string user, CancellationToken cancel = default) => throw Unsupported();
+    Task<IReadOnlyList<OwnRoom>> InboxOfAsync(string user, CancellationToken cancel = default);
 
     /// <summary>
     /// Returns how far the members of a room of up to 20 have read. It needs <see cref="InboxOptions.Receipts"/>.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task<IReadOnlyList<ReadReceipt>> ReceiptsAsync(string room, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task<IReadOnlyList<ReadReceipt>> ReceiptsAsync(string room, CancellationToken cancel = default);
 
     /// <summary>
     /// Chooses of which messages in a room a member is notified. It throws for a user who is no member.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task SetNotifyAsync(string room, string user, NotifyLevel level, CancellationToken cancel = default) =>
-        throw Unsupported();
+    Task SetNotifyAsync(string room, string user, NotifyLevel level, CancellationToken cancel = default);
 
     /// <summary>
     /// Notifies a member of no message in a room until a time; null ends that. It throws for a user who is no member.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/exception" />
-    Task MuteAsync(string room, string user, DateTimeOffset? until, CancellationToken cancel = default) =>
-        throw Unsupported();
-
-    /// <summary>
-    /// Creates the exception that members added after release 0.2.0 throw by default. They have default bodies so that
-    /// implementations written for that release still compile and load.
-    /// </summary>
-    private NotSupportedException Unsupported([CallerMemberName] string member = "") =>
-        new(
-            $"{GetType().Name} does not implement {nameof(IChatRooms)}.{member}. "
-                + "Implement it, or derive a decorator from DelegatingChatRooms."
-        );
+    Task MuteAsync(string room, string user, DateTimeOffset? until, CancellationToken cancel = default);
 }

@@ -37,7 +37,7 @@ public interface IClientSessions
     /// <remarks>
     /// If the policy rejects a subscription or fails, the client receives a <c>left</c> frame and the subscription
     /// ends. The user stays a member of a chat room, but leaves a conference. The result counts the subscriptions that
-    /// ended. Release 0.2.1 does not support rechecks, so a node that runs it never confirms one.
+    /// ended.
     /// <para>
     /// The code is <c>NotAllowed</c>, or <c>Unavailable</c> if the policy has failed. A subscription that is opening
     /// at that moment is checked again before it delivers anything. The renewal of a token checks a connection's
@@ -47,17 +47,15 @@ public interface IClientSessions
     /// </remarks>
     /// <param name="user">The user's id.</param>
     /// <param name="cancel">Stops the wait; subscriptions may still end.</param>
-    Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement {nameof(RecheckUserAsync)}.");
+    Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default);
 
     /// <summary>
     /// Tells the WebSocket clients on all nodes that have requested a user's profile to reload it. Call it after the
     /// profile has changed in your user directory. It returns at once. A node that is unreachable misses the
-    /// notification, as does a node with release 0.2.1, which does not support it. The interface's default
-    /// implementation does nothing.
+    /// notification.
     /// </summary>
     /// <param name="user">The user's id.</param>
-    void NotifyProfileChanged(string user) { }
+    void NotifyProfileChanged(string user);
 }
 
 /// <summary>The result of a disconnect or a recheck.</summary>

@@ -105,6 +105,7 @@ internal static class Rejections
             RoomRefusal.TooManyOpen =>
                 $"A room has at most {OpenMessages.Max} open messages, and {OpenMessages.PerAuthorMax} per user. "
                     + "Try again when one has ended.",
+            RoomRefusal.TooManyPins => $"A room has at most {PinnedMessages.Max} pinned messages; unpin one first.",
             _ => refusal.ToString(),
         };
 }

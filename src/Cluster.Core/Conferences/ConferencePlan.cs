@@ -1,6 +1,6 @@
 namespace ActorCluster.Conferences;
 
-/// <summary>The settings of a conference. By default, anyone may join at any time.</summary>
+/// <summary>The settings of a conference. By default, it opens at once, and has a lobby.</summary>
 public sealed record ConferencePlan
 {
     /// <summary>
@@ -17,8 +17,11 @@ public sealed record ConferencePlan
     /// <summary>The media that participants may send; all kinds by default.</summary>
     public MediaKinds Media { get; init; } = MediaKinds.All;
 
-    /// <summary>Whether users who join for the first time wait until a host admits them.</summary>
-    public bool HasLobby { get; init; }
+    /// <summary>
+    /// Whether users who join for the first time wait until a host admits them, unless they are invited; true by
+    /// default. Without a lobby, anybody who knows the conference's name can join it.
+    /// </summary>
+    public bool HasLobby { get; init; } = true;
 
     /// <summary>
     /// Whether only hosts and those whom they bring on stage can send. All others are the audience.

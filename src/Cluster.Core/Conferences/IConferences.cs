@@ -111,7 +111,7 @@ public interface IConferences
         ChatMessage message,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    );
 
     /// <summary>
     /// Posts a system message, which has no user, to the conference's chat. <paramref name="once"/> is the idempotency
@@ -123,7 +123,7 @@ public interface IConferences
         ChatMessage message,
         Guid? once = null,
         CancellationToken cancel = default
-    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    );
 
     /// <summary>
     /// Changes the start time of a conference on behalf of a host. A null time opens the conference at once.
@@ -135,7 +135,7 @@ public interface IConferences
         string host,
         DateTimeOffset? starts,
         CancellationToken cancel = default
-    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    );
 
     /// <summary>
     /// Creates a link with which users without an account can enter the lobby, if the gateway allows guests.
@@ -161,7 +161,7 @@ public interface IConferences
         string host,
         DateTimeOffset? expires = null,
         CancellationToken cancel = default
-    ) => throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    );
 
     /// <summary>
     /// Deletes a message from the conference's chat, even after the conference has ended. Users can delete their own
@@ -171,6 +171,5 @@ public interface IConferences
     /// The sequence number of the change; rejected if there is no such message or the user may not delete it.
     /// </returns>
     /// <inheritdoc cref="ScheduleAsync" path="/exception" />
-    Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement this member.");
+    Task<RoomReply> DeleteAsync(string conference, string user, long seq, CancellationToken cancel = default);
 }

@@ -17,8 +17,7 @@ internal static class FindingTable
     public const string Name = "ac_finding";
 
     /// <summary>
-    /// The same findings with their codes, and those about the database itself. Nodes of release 0.4.0 and older do not
-    /// write it.
+    /// The same findings with their codes, and those about the database itself.
     /// </summary>
     public const string CodedName = "ac_finding_code";
 
@@ -72,7 +71,10 @@ internal static class FindingTable
                 .. all.Select(
                     (f, place) =>
                         new StoreStatement(
-                            $"INSERT INTO {store.Table(CodedName)} VALUES(@life, @place, @kind, @fault, @said, @code, @subject)",
+                            $"""
+                            INSERT INTO {store.Table(CodedName)}(life, place, kind, is_fault, said, code, subject)
+                            VALUES(@life, @place, @kind, @fault, @said, @code, @subject)
+                            """,
                             ("life", incarnationId),
                             ("place", place),
                             ("kind", f.Kind),
@@ -83,7 +85,7 @@ internal static class FindingTable
                         )
                 ),
                 .. findings.Select(f => new StoreStatement(
-                    $"INSERT INTO {store.Table(Name)} VALUES(@life, @kind, @fault, @said)",
+                    $"INSERT INTO {store.Table(Name)}(life, kind, is_fault, said) VALUES(@life, @kind, @fault, @said)",
                     ("life", incarnationId),
                     ("kind", f.Kind),
                     ("fault", f.IsFault ? 1 : 0),

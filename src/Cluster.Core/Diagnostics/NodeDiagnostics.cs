@@ -283,7 +283,7 @@ internal sealed class NodeDiagnostics(
         if (OnlyReports)
             advice =
                 "The oldest member of its role must host it. "
-                + "If that member runs an older release, use a role that only updated nodes have.";
+                + "If that member lacks it, use a role that only its hosts have.";
         else if (isOwn)
             advice = "The node restarts if the problem persists.";
         else

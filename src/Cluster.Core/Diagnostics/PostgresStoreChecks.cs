@@ -28,12 +28,12 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
                                 + "that encoding are rejected. Restore a backup into a UTF8 database.",
                         "connections" => "PostgreSQL has less than a tenth of its connections left, "
                             + "and loading inactive rooms needs more. Raise max_connections.",
-                        var setting => $"PostgreSQL has {setting} = off, "
+                        _ => "PostgreSQL has fsync = off, "
                             + "so a power failure loses messages that were acknowledged. Set it to on.",
                     }
                 ),
             $"""
-            SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) name WHERE current_setting(name) = 'off'
+            SELECT 'fsync' WHERE current_setting('fsync') = 'off'
             UNION ALL SELECT 'encoding' WHERE EXISTS ({PostgresRequirements.NarrowEncoding})
             UNION ALL SELECT 'recovery' WHERE pg_is_in_recovery()
             UNION ALL SELECT 'connections'
@@ -47,14 +47,7 @@ internal sealed class PostgresStoreChecks(StoreSession db, StoreAddress store) :
         var sequence = new JournalSequence(Store);
         if (await sequence.IsBehindAsync(Db).ConfigureAwait(false) is not true)
             return [];
-        return
-        [
-            Finding.Warning(
-                Codes.DatabaseUnsafe,
-                "The journal's sequence is behind its rows, and nodes of releases before 0.3.0 do not raise it. "
-                    + sequence.Fix
-            ),
-        ];
+        return [Finding.Warning(Codes.DatabaseUnsafe, "The journal's sequence is behind its rows. " + sequence.Fix)];
     }
 
     protected override async Task<List<Finding>> ReadAllAsync()

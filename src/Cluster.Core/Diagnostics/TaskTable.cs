@@ -49,7 +49,7 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
             new($"DELETE FROM {_tasks} WHERE life = @life OR life NOT IN ({_members})", ("life", incarnationId)),
             .. tasks.Select(task => new StoreStatement(
                 $"""
-                INSERT INTO {_tasks}
+                INSERT INTO {_tasks}(life, name, node, is_failing, succeeded_at, failed_at, error, running_since)
                 VALUES(@life, @name, @node, @failing, @succeeded, @failed, @error, @running)
                 ON CONFLICT DO NOTHING
                 """,

@@ -85,7 +85,7 @@ internal sealed class EffectDispatcher
         cause is CallFailedException { IsRetryable: true } or JobException || StoreErrors.IsOutage(cause);
 
     private static TimeSpan PauseAfter(int earlierAttempts, bool isTransient) =>
-        TimeSpan.FromSeconds(Math.Min(0.5 * Math.Pow(2, earlierAttempts), isTransient ? 4 : 60));
+        new Backoff(TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(isTransient ? 4 : 60)).After(earlierAttempts);
 
     private async Task<string?> ReadWarningAsync() =>
         await _rows.OldestStuckAsync().ConfigureAwait(false) is [var (id, sender, receiver)]
@@ -139,9 +139,6 @@ internal sealed class EffectDispatcher
 
     private async Task DeliverAsync(WaitingEffect effect)
     {
-        if (_placement.OutdatedNode is { } outdated)
-            throw EntityKindsFeature.OutdatedFailure(outdated);
-
         // The lane runs in the context of whoever woke it, which must not become the effect's parent.
         Activity.Current = null;
         using var span = Spans.HasListeners ? StartSpan(effect) : null;

@@ -126,8 +126,7 @@ internal sealed class EffectHandover(
     }
 
     /// <summary>
-    /// Always returns an outcome. The room normally ends the effect itself, but one on a node of release 0.3.0 that has
-    /// just joined goes only by the idempotency key.
+    /// Always returns an outcome, although a room that accepts the message ends the effect itself.
     /// </summary>
     private async Task<StoredOutcome?> PostAsync(WaitingEffect effect)
     {
@@ -153,8 +152,10 @@ internal sealed class EffectHandover(
         return rejection switch
         {
             null => new(reply.Refusal == RoomRefusal.None ? null : $"{reply.Refusal}"),
-            { RetryAfterMs: not null } or { Code: MessageFilters.Failed or RoomRequest.NotSupported } =>
-                throw new CallFailedException(CallFailure.Unavailable, rejection.Message),
+            { RetryAfterMs: not null } or { Code: MessageFilters.Failed } => throw new CallFailedException(
+                CallFailure.Unavailable,
+                rejection.Message
+            ),
             _ => new(EntityLimits.Shortened(rejection.Message)),
         };
     }

@@ -11,7 +11,7 @@ namespace ActorCluster.Effects;
 /// </summary>
 /// <remarks>
 /// An outcome belongs to the nodes with the build that sent its effect, as long as one runs. During a rolling update,
-/// an older build may not know what to make of it.
+/// the application's previous build may not know what to make of it.
 /// </remarks>
 internal sealed class EffectPlacement
 {
@@ -43,9 +43,6 @@ internal sealed class EffectPlacement
 
     public bool Sweeps => Current.Groups.Count > 0;
 
-    /// <summary>The name of a node of a release that would apply an effect without ending it; null for none.</summary>
-    public string? OutdatedNode => Current.OutdatedNode;
-
     private Choice Current
     {
         get
@@ -53,11 +50,7 @@ internal sealed class EffectPlacement
             var snapshot = _node.Snapshot;
             if (_choice is { } known && ReferenceEquals(known.Snapshot, snapshot))
                 return known;
-            return _choice = new(
-                snapshot,
-                [.. _groups.Where(group => _node.IsSelf(SweeperOf(group)))],
-                _node.MemberWithout(EntityKindsFeature.Capability)
-            );
+            return _choice = new(snapshot, [.. _groups.Where(group => _node.IsSelf(SweeperOf(group)))]);
         }
     }
 
@@ -87,9 +80,9 @@ internal sealed class EffectPlacement
             ? Current.Groups.Contains(group)
             : Current.Groups.Contains(EffectAddress.Jobs) && SweeperOf(group) is null;
 
-    private static string CapabilityOf(string group) => $"{EntityKindsFeature.Capability}:{group}";
+    private static string CapabilityOf(string group) => $"actorcluster:effects:{group}";
 
     private Incarnation? SweeperOf(string group) => TaskPlacement.OldestWith(_node, CapabilityOf(group));
 
-    private sealed record Choice(MembershipSnapshot Snapshot, HashSet<string> Groups, string? OutdatedNode);
+    private sealed record Choice(MembershipSnapshot Snapshot, HashSet<string> Groups);
 }

@@ -24,12 +24,6 @@ internal sealed class FeedFeature(
     EntityCalls calls
 ) : NodeFeature, IPreparationStep
 {
-    /// <summary>
-    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it records stuck events (see
-    /// <see cref="StuckEvent"/>), and retries or skips them at an operator's request.
-    /// </summary>
-    public const string Capability = "actorcluster:feed";
-
     /// <summary>The name of a handler's controller is this prefix followed by the handler's name.</summary>
     public const string ControllerPrefix = "feed-";
 
@@ -50,6 +44,9 @@ internal sealed class FeedFeature(
     public override IReadOnlyList<Migration> Migrations => Tables;
 
     public IReadOnlyList<FeedSetup> Setups => _setups;
+
+    /// <summary>Whether any handler needs the <see cref="INoticePolicy"/>.</summary>
+    public bool AsksPolicy { get; private set; }
 
     public override IEnumerable<Finding?> Warnings =>
         _controllers.Select(named => Finding.Warning(Codes.FeedStuck, named.Value.Warning, named.Key));
@@ -84,7 +81,7 @@ internal sealed class FeedFeature(
 
     /// <summary>
     /// Adds a feed that calls a handler for messages that stay unread. With an <paramref name="audience"/>, only those
-    /// users get notices.
+    /// users get notices, and the handler must ask the policy itself.
     /// </summary>
     /// <inheritdoc cref="Add" path="/exception" />
     public void AddNotices(
@@ -103,10 +100,10 @@ internal sealed class FeedFeature(
     )
     {
         var notices = new UnreadNotices(journal, withReplies);
+        Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> notify = (scope, message, user, cancel) =>
+            notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel));
         Add(
-            new FeedSetup(name, options, (scope, message, user, cancel) =>
-                notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel))
-            )
+            new FeedSetup(name, options, audience is null ? OnlyForReaders(notify) : notify)
             {
                 Recipients = async (_, message, _) =>
                 {
@@ -125,6 +122,19 @@ internal sealed class FeedFeature(
         );
     }
 
+    private Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> OnlyForReaders(
+        Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> handle
+    )
+    {
+        AsksPolicy = true;
+        return async (scope, message, user, cancel) =>
+        {
+            var policy = scope.GetService<INoticePolicy>();
+            if (policy is null || await policy.MayReadAsync(user, message.Room).ConfigureAwait(false))
+                await handle(scope, message, user, cancel).ConfigureAwait(false);
+        };
+    }
+
     private void AddMissed(
         string name,
         FeedOptions options,
@@ -132,7 +142,7 @@ internal sealed class FeedFeature(
         Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> handle
     ) =>
         Add(
-            new FeedSetup(name, options, handle)
+            new FeedSetup(name, options, OnlyForReaders(handle))
             {
                 Recipients = (services, message, cancel) =>
                     MissedMessages.FindRecipientsAsync(

@@ -15,8 +15,8 @@ public sealed class FeedOptions
     /// </summary>
     public bool FromBeginning { get; set; }
 
-    /// <summary>Whether the handler also gets entries of the kind <c>RoomDeleted</c>; false by default.</summary>
-    public bool WithRoomDeletions { get; set; }
+    /// <summary>Whether the handler also gets entries of the kind <c>RoomDeleted</c>; true by default.</summary>
+    public bool WithRoomDeletions { get; set; } = true;
 
     internal IEnumerable<string> Validate()
     {

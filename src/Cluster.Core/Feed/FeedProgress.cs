@@ -31,7 +31,7 @@ internal sealed class FeedProgressTable(StoreAddress store)
     /// <summary>
     /// Loads the progress. The stored row is used only if the cursor that follows from it equals the stored cursor;
     /// otherwise the row is outdated. That happens because the cursor is moved without updating the row while no room
-    /// is waiting, and by nodes of release 0.2.1, which do not know this table.
+    /// is waiting.
     /// </summary>
     public async Task<FeedProgress> LoadAsync(StoreSession db, string name, long cursor)
     {

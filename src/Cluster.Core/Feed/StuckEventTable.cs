@@ -52,8 +52,7 @@ internal sealed class StuckEventTable(StoreAddress store)
 
     /// <summary>
     /// The SQL condition that a row is still stuck. It excludes handlers that are no longer in use. It also excludes
-    /// events that the cursor has passed: a node of release 0.2.1 does not know this table, and leaves the row when it
-    /// delivers the event.
+    /// events that the cursor has passed.
     /// </summary>
     private string IsStuck =>
         $"""

@@ -48,12 +48,6 @@ internal sealed class FileContents : IDisposable
     public LostFiles Lost { get; } = new();
 
     /// <summary>
-    /// Returns whether all nodes can read files that are outside the database. While they cannot, new files are stored
-    /// in the database.
-    /// </summary>
-    public Func<bool> CanUseExternalStores { get; set; } = static () => true;
-
-    /// <summary>
     /// Stores the content of a new file. Returns the statement that records its hash, which the caller includes in the
     /// commit that completes the file.
     /// </summary>
@@ -67,7 +61,6 @@ internal sealed class FileContents : IDisposable
         // until each of the user's objects has been deleted from its store.
         if (
             Stores.Preferred is GuardedFileStore external
-            && CanUseExternalStores()
             && await external.FindReadOnlyReasonAsync().ConfigureAwait(false) is null
         )
         {

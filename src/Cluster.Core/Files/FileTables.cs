@@ -55,8 +55,8 @@ internal sealed class FileTables(StoreAddress store) : IDisposable
     public string Markers { get; } = store.Table(MarkersName);
 
     /// <summary>
-    /// The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. A file has no row
-    /// here if it was uploaded through a node of release 0.3.0 or older, which stored no hashes.
+    /// The table with the SHA-256 and <see cref="PieceChecksums"/> of each file as it was uploaded. Files from before
+    /// this table have no row.
     /// </summary>
     public string Hashes { get; } = store.Table(HashesName);
 

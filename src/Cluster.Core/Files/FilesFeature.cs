@@ -17,6 +17,9 @@ internal sealed class FilesFeature(
     IReadOnlyList<string> secrets
 ) : NodeFeature
 {
+    /// <summary>The capability of nodes that can search the file stores for stray objects.</summary>
+    private const string Capability = "actorcluster:tasks";
+
     private static readonly TimeSpan s_usageCheckInterval = TimeSpan.FromHours(1);
 
     private volatile string?[] _strayWarnings = [];
@@ -48,7 +51,7 @@ internal sealed class FilesFeature(
 
         contents.Owners.Secrets = secrets;
         contents.Owners.IsNode = true;
-        contents.CanUseExternalStores = () => node.MemberWithout(FileStores.Capability) is null;
+        node.Capabilities.Add(Capability);
     }
 
     public override void Joining(NodeContext context, MembershipAgent membership) =>
@@ -97,7 +100,7 @@ internal sealed class FilesFeature(
     /// Returns whether this is the node that searches the file stores for objects which the database does not know; see
     /// <see cref="StrayObjects"/>.
     /// </summary>
-    private bool SearchesForStrays() => node.IsSelf(TaskPlacement.OldestWith(node, TaskPlacement.Capability));
+    private bool SearchesForStrays() => node.IsSelf(TaskPlacement.OldestWith(node, Capability));
 
     private async Task<NextStep> WatchAsync(CancellationToken stop)
     {

@@ -7,8 +7,7 @@ namespace ActorCluster.Files;
 /// <param name="Bytes">The file's length.</param>
 /// <param name="Store">The store's name.</param>
 /// <param name="Sha256">
-/// The hash of the uploaded content, or empty if the file was uploaded through release 0.3.0 or older, which stored no
-/// hashes.
+/// The hash of the uploaded content, or empty if the file was stored without one.
 /// </param>
 /// <param name="IsGivenUp">
 /// Whether the operator has accepted the file's loss. The file is handled like any other, but its loss is not an error.

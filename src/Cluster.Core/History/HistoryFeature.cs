@@ -1,7 +1,5 @@
-using System.Globalization;
 using ActorCluster.Background;
 using ActorCluster.Commands;
-using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -11,13 +9,10 @@ using ActorCluster.Storage;
 
 namespace ActorCluster.History;
 
-/// <summary>Tells the cluster what imports have written past it, and tells imports this node's retention.</summary>
+/// <summary>Tells the cluster what imports have written past it.</summary>
 internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore writer, RoomKindFeature chat)
     : NodeFeature
 {
-    /// <summary>The capability of nodes whose feeds skip imported events.</summary>
-    public const string Capability = "actorcluster:history";
-
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("history", 1, ImportTable.Statements),
@@ -25,7 +20,6 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
     ];
 
     private const string AnnouncerCapability = "actorcluster:imports";
-    private const string RetentionPrefix = "actorcluster:retention=";
     private const int RoomsPerStep = 200;
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(3);
@@ -37,44 +31,19 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
 
     public RoomJournal Journal => host.ActorSetup.Journal;
 
-    /// <summary>Returns the retention that a node has announced among its roles; null for none.</summary>
-    public static EventRetention? RetentionIn(string roles) =>
-        CommaList
-            .Split(roles)
-            .FirstOrDefault(role => role.StartsWith(RetentionPrefix, StringComparison.Ordinal))
-            ?[RetentionPrefix.Length..].Split('/')
-            is [var seconds, var rows]
-            ? new(
-                TimeSpan.FromSeconds(long.Parse(seconds, CultureInfo.InvariantCulture)),
-                long.Parse(rows, CultureInfo.InvariantCulture)
-            )
-            : null;
-
     /// <exception cref="CallFailedException">The node has not started yet.</exception>
-    public HistorySite CurrentSite()
-    {
-        var retentions = node.Snapshot.Members.Select(member => RetentionIn(member.Roles)).OfType<EventRetention>();
-        return new(
+    public HistorySite CurrentSite() =>
+        new(
             Journal,
             _writer ?? throw new CallFailedException(CallFailure.Unavailable, "The node has not started yet."),
-            EventRetention.StrictestOf([.. retentions]) ?? host.ActorSetup.Retention,
+            Journal.Retention(),
             node.Clock.GetUtcNow()
-        )
-        {
-            OlderNode = node.MemberWithout(Capability),
-        };
-    }
+        );
 
     public override void Configure(NodeContext context)
     {
-        node.Capabilities.Add(Capability);
-        if (chat.Plan is null)
-            return;
-        var (age, rows) = host.ActorSetup.Retention;
-        node.Capabilities.Add(AnnouncerCapability);
-        node.Capabilities.Add(
-            string.Create(CultureInfo.InvariantCulture, $"{RetentionPrefix}{(long)age.TotalSeconds}/{rows}")
-        );
+        if (chat.Plan is not null)
+            node.Capabilities.Add(AnnouncerCapability);
     }
 
     public override Task BeforeJoiningAsync(NodeContext context)

@@ -84,7 +84,7 @@ internal sealed class CamServerImporter(ImportResult result)
             case var word
                 when Array.Find(s_knownKeys, known => IsSimilar(word, known.ToLowerInvariant())) is { } similar:
                 result.Ignore(key, $"not a key of CAMServer; a similar key is {similar}");
-                result.Warnings.Add($"{key.Place}: {key.Name} is ignored. The key is called {similar}.");
+                result.Mistakes.Add($"{key.Place}: {key.Name} is not a known key. The key is called {similar}.");
                 break;
             default:
                 result.Ignore(key, "not one of CAMServer's cluster keys");

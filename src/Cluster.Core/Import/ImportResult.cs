@@ -22,8 +22,8 @@ internal sealed class ImportResult
 
     public List<ImportedHost> Hosts { get; } = [];
 
-    /// <summary>Warnings about entries that are probably mistakes.</summary>
-    public List<string> Warnings { get; } = [];
+    /// <summary>The entries that are mistakes, such as a misspelled key. Each stops a node's start.</summary>
+    public List<string> Mistakes { get; } = [];
 
     /// <summary>The name of the host that the files belong to, or null if they do not identify one.</summary>
     public string? Node { get; set; }

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 
@@ -10,13 +9,13 @@ internal static partial class IniKeys
 {
     public static IEnumerable<ForeignEntry> Parse(ForeignFile file)
     {
-        var lines = file.Text.Split('\n');
+        var lines = file.Lines();
         for (var i = 0; i < lines.Length; i++)
         {
             var line = lines[i].Trim();
             var number = i + 1;
             var column = lines[i].Length - lines[i].TrimStart().Length + 1;
-            if (ForeignFile.IsComment(line) || Section().IsMatch(line))
+            if (IsComment(line) || Section().IsMatch(line))
                 continue;
             var parts = new List<string> { line };
 
@@ -36,6 +35,8 @@ internal static partial class IniKeys
             );
         }
     }
+
+    private static bool IsComment(string line) => line is "" or ['#' or '＃' or ';' or '!', ..] or ['/', '/', ..];
 
     private static string ParseValue(string key, string text)
     {

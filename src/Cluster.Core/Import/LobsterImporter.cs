@@ -99,9 +99,7 @@ internal sealed class LobsterImporter(ImportResult result)
                     _ => ClusterEvent.Lost,
                 };
                 if (!key.Flag)
-                    _mailedEventKinds.RemoveAll(mailed =>
-                        mailed == kind || (mailed, kind) is (ClusterEvent.Link, ClusterEvent.Lost)
-                    );
+                    _mailedEventKinds.Remove(kind);
                 result.Add(
                     key,
                     $"whether '{kind}' is mailed, once for the whole cluster",

@@ -1,6 +1,6 @@
+using System.Text;
 using System.Xml;
 using System.Xml.Linq;
-using ActorCluster.Common;
 
 namespace ActorCluster.Import;
 
@@ -21,11 +21,12 @@ internal static class XmlKeys
 
     public static List<ForeignEntry> Parse(ForeignFile file)
     {
-        var text = file.Text.TrimStart(); // XML allows nothing before its declaration.
-        var skippedLines = file.Text.AsSpan(0, file.Text.Length - text.Length).Count('\n');
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance); // For the encoding that the file declares.
+        var xml = file.Bytes.AsSpan().TrimStart(" \t\r\n"u8).ToArray(); // XML allows nothing before its declaration.
+        var skippedLines = file.Bytes.AsSpan(..^xml.Length).Count((byte)'\n');
         try
         {
-            using (var depthCheck = XmlReader.Create(new StringReader(text), ReaderSettings))
+            using (var depthCheck = XmlReader.Create(new MemoryStream(xml), ReaderSettings))
             {
                 while (depthCheck.Read())
                     if (depthCheck is IXmlLineInfo at && depthCheck.Depth > MaxDepth)
@@ -35,7 +36,7 @@ internal static class XmlKeys
                             $"elements are nested more than {MaxDepth} levels deep."
                         );
             }
-            using var reader = XmlReader.Create(new StringReader(text), ReaderSettings);
+            using var reader = XmlReader.Create(new MemoryStream(xml), ReaderSettings);
             return [.. FindEntries(XDocument.Load(reader, LoadOptions.SetLineInfo).Root!).Select(ToEntry)];
         }
         catch (XmlException cause)

@@ -35,13 +35,13 @@ internal sealed class FailedJobs(StoreAddress store, StoreSession db)
             """;
 
     /// <summary>
-    /// Earlier releases did not record answers, so the jobs that have failed under them count as answered.
+    /// The jobs that have failed before this table existed count as answered.
     /// </summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [
             $"CREATE TABLE IF NOT EXISTS {store.Table(AnsweredName)}(id TEXT PRIMARY KEY, answered INTEGER NOT NULL)",
             $"""
-                INSERT INTO {store.Table(AnsweredName)}
+                INSERT INTO {store.Table(AnsweredName)}(id, answered)
                 SELECT id, 1 FROM {store.Table(JobSchema.Jobs)} WHERE state = 'Failed' ON CONFLICT DO NOTHING
                 """,
         ];
@@ -50,7 +50,7 @@ internal sealed class FailedJobs(StoreAddress store, StoreSession db)
     public static StoreStatement Record(StoreAddress store, Guid id, FailureAnswer answer) =>
         new(
             $"""
-            INSERT INTO {store.Table(AnsweredName)} AS a VALUES(@id, @answered)
+            INSERT INTO {store.Table(AnsweredName)} AS a(id, answered) VALUES(@id, @answered)
             ON CONFLICT (id) DO UPDATE SET answered = {store.Sql.Greatest}(a.answered, @answered)
             """,
             ("id", $"{id}"),

@@ -12,7 +12,10 @@ public interface IJob
     /// once.
     /// </summary>
     /// <param name="run">The job's id and input, and the details of this attempt.</param>
-    /// <param name="stop">Cancelled when the job is cancelled or times out, or when this node stops.</param>
+    /// <param name="stop">
+    /// Cancelled when the job is cancelled or times out, or when this node stops. An attempt that returns afterwards
+    /// has not finished, and its result is discarded.
+    /// </param>
     /// <returns>The result, 65,536 UTF-16 code units at most.</returns>
     Task<string> RunAsync(JobRun run, CancellationToken stop);
 }

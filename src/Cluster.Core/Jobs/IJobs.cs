@@ -17,7 +17,8 @@ public interface IJobs
     /// </param>
     /// <param name="cancel">Stops the wait; the job may still be queued.</param>
     /// <exception cref="ArgumentException">
-    /// No node has ever registered that kind, or the input is too long or contains a NUL or an unpaired surrogate.
+    /// No node has ever registered that kind, the input is too long or contains a NUL or an unpaired surrogate, or the
+    /// id belongs to a job with another kind or input.
     /// </exception>
     Task<Guid> SubmitAsync(string kind, string input = "", Guid? id = null, CancellationToken cancel = default);
 
@@ -26,7 +27,8 @@ public interface IJobs
 
     /// <summary>
     /// Waits until a job has ended, even through a database outage. Returns null in the same cases as
-    /// <see cref="FindAsync"/>.
+    /// <see cref="FindAsync"/>. A job may be retried for hours; if the wait is cancelled, the exception's message has
+    /// the job's last error.
     /// </summary>
     Task<Job?> WaitAsync(Guid id, CancellationToken cancel = default);
 
@@ -38,8 +40,7 @@ public interface IJobs
 
     /// <summary>
     /// Queues a failed or cancelled job again. Returns false for any other job. If an entity has already been told of
-    /// the
-    /// job's failure, it does not learn the new result, and the node logs a warning.
+    /// the job's failure, it does not learn the new result, and the node logs a warning.
     /// </summary>
     Task<bool> RetryAsync(Guid id, CancellationToken cancel = default);
 }

@@ -61,7 +61,7 @@ internal sealed class JobAttempt
         // node's heartbeats.
         var work = Task
             .Factory.StartNew(
-                () => run(Job.Run, _stop.Token),
+                () => FinishAsync(run),
                 CancellationToken.None,
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default
@@ -79,19 +79,28 @@ internal sealed class JobAttempt
         Duration = clock.GetElapsedTime(startedAt);
         Cause = work.IsCompleted ? await FailureOfAsync(work).ConfigureAwait(false) : null;
         JobOutcome outcome;
-        if (work.IsCompletedSuccessfully)
-            outcome = JobOutcome.Returned(work.Result ?? "");
+        if (work is { IsCompletedSuccessfully: true, Result: { } result })
+            outcome = JobOutcome.Returned(result);
         else if (wasStopped)
             outcome = JobOutcome.Requeued;
+        else if (Cause is PermanentJobException || (Cause is not null && !isUnfinished))
+            outcome = policy.AfterException(Cause, Job.Failures, clock.GetUtcNow());
         else
-            outcome = JobOutcome.Failed(
-                DescribeFailure(isUnfinished, Cause, policy),
-                Cause is PermanentJobException ? null : policy.PauseAfter(Job.Failures)
-            );
+            outcome = policy.AfterTimeout(Job.Failures, clock.GetUtcNow());
 
         if (outcome.IsFailure)
             span?.Fail(Cause?.GetType().FullName ?? "_OTHER"); // OpenTelemetry's value for an unknown error type.
         return outcome;
+    }
+
+    /// <summary>
+    /// Returns the job's result, or null if the job has returned after it was told to stop. A loop that checks its
+    /// token returns in that way, with its work half done.
+    /// </summary>
+    private async Task<string?> FinishAsync(Func<JobRun, CancellationToken, Task<string>> run)
+    {
+        var result = await run(Job.Run, _stop.Token).ConfigureAwait(false);
+        return _stop.IsCancellationRequested ? null : result ?? "";
     }
 
     /// <summary>A cancelled task, as after a timeout of HttpClient, gives its exception only to an awaiter.</summary>
@@ -107,9 +116,4 @@ internal sealed class JobAttempt
             return cause;
         }
     }
-
-    private static string DescribeFailure(bool isUnfinished, Exception? cause, RetryPolicy policy) =>
-        isUnfinished || cause is null
-            ? $"It did not end within {policy.Timeout} ({policy.TimeoutKey})."
-            : $"{cause.GetType().Name}: {Causes.MessageOf(cause)}";
 }

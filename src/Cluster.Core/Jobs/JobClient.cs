@@ -43,7 +43,11 @@ internal sealed partial class JobClient(
             throw new ArgumentException(
                 $"The delay is {delay}; give 0 to start at once, or up to {DelayMax.Days} days."
             );
-        var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input) { Delay = delay };
+        var job = new NewJob(id ?? Guid.CreateVersion7(), kind.Trim().ToLowerInvariant(), input)
+        {
+            Delay = delay,
+            HasChosenId = id is not null,
+        };
         return await SubmitAsync(job, cancel).ConfigureAwait(false);
     }
 
@@ -76,19 +80,27 @@ internal sealed partial class JobClient(
 
     public async Task<Job?> WaitAsync(Guid id, CancellationToken cancel = default)
     {
-        for (var pause = FirstPollMs; ; pause = Math.Min(pause * 3 / 2, MaxPollMs))
+        Job? job = null;
+        try
         {
-            try
+            for (var pause = FirstPollMs; ; pause = Math.Min(pause * 3 / 2, MaxPollMs))
             {
-                var job = await FindAsync(id, cancel).ConfigureAwait(false);
-                if (job is null || job.HasEnded)
-                    return job;
+                try
+                {
+                    job = await FindAsync(id, cancel).ConfigureAwait(false);
+                    if (job is null || job.HasEnded)
+                        return job;
+                }
+                catch (JobException) when (!node.IsStopping)
+                {
+                    pause = MaxPollMs;
+                }
+                await Task.Delay(pause, cancel).ConfigureAwait(false);
             }
-            catch (JobException) when (!node.IsStopping)
-            {
-                pause = MaxPollMs;
-            }
-            await Task.Delay(pause, cancel).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException cause) when (job is { Error.Length: > 0 })
+        {
+            throw new TaskCanceledException($"Job {id} is still retried. Its last error: {job.Error}", cause, cancel);
         }
     }
 

@@ -122,6 +122,27 @@ internal sealed class JobIntake(
         }
 
         await table.AddAsync(accepted).ConfigureAwait(false);
+        await RejectReusedIdsAsync(table, batch).ConfigureAwait(false);
+    }
+
+    /// <summary>Runs after the insert, so that it also sees the jobs of this batch and of concurrent ones.</summary>
+    private static async Task RejectReusedIdsAsync(JobTable table, List<Submission> batch)
+    {
+        var chosen = batch.FindAll(submission => submission is { Job.HasChosenId: true, Task.IsCompleted: false });
+        if (chosen.Count == 0)
+            return;
+        var stored = await table.ReadRequestsAsync(chosen.Select(one => one.Job.Id)).ConfigureAwait(false);
+        foreach (var submission in chosen)
+        {
+            var job = submission.Job;
+            if (stored.TryGetValue(job.Id, out var known) && known != (job.Kind, job.Input))
+                submission.SetException(
+                    new ArgumentException(
+                        $"The id {job.Id} belongs to a job with another kind or input, so nothing was queued. "
+                            + "Give each job an id of its own."
+                    )
+                );
+        }
     }
 
     /// <summary>A submitted job, whose task completes when the job is stored or rejected.</summary>

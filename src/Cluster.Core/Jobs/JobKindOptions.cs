@@ -51,24 +51,3 @@ public sealed class JobKindOptions
             yield return $"{key}:BackoffMax is {BackoffMax}; give at least the Backoff of {Backoff}.";
     }
 }
-
-/// <summary>The limits that apply to one attempt of a job.</summary>
-internal sealed class RetryPolicy(string kind, JobKindOptions? own, JobOptions shared)
-{
-    private static readonly TimeSpan s_backoff = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_backoffMax = TimeSpan.FromMinutes(10);
-
-    public TimeSpan Timeout => own?.Timeout ?? shared.Timeout;
-
-    public string TimeoutKey => own?.Timeout is null ? "Cluster:Jobs:Timeout" : $"Cluster:JobKinds:{kind}:Timeout";
-
-    /// <summary>Returns the pause after a failure, or null if it was the last attempt.</summary>
-    public TimeSpan? PauseAfter(int earlierFailures)
-    {
-        if (earlierFailures + 1 >= (own?.Attempts ?? shared.Attempts))
-            return null;
-        var first = (own?.Backoff ?? s_backoff).TotalSeconds;
-        var longest = Math.Max(first, (own?.BackoffMax ?? s_backoffMax).TotalSeconds);
-        return TimeSpan.FromSeconds(Math.Min(first * Math.Pow(4, earlierFailures), longest));
-    }
-}

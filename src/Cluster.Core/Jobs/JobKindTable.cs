@@ -27,8 +27,15 @@ internal sealed class JobKindTable(StoreAddress store, StoreSession db)
                 .SelectMany(kind =>
                     new StoreStatement[]
                     {
-                        new($"INSERT INTO {_kinds} VALUES(@kind, 0) ON CONFLICT DO NOTHING", ("kind", kind)),
-                        new($"INSERT INTO {_hosts} VALUES(@kind, @life)", ("kind", kind), ("life", incarnationId)),
+                        new(
+                            $"INSERT INTO {_kinds}(kind, mean_ms) VALUES(@kind, 0) ON CONFLICT DO NOTHING",
+                            ("kind", kind)
+                        ),
+                        new(
+                            $"INSERT INTO {_hosts}(kind, life) VALUES(@kind, @life)",
+                            ("kind", kind),
+                            ("life", incarnationId)
+                        ),
                     }
                 ),
         ]);

@@ -24,7 +24,7 @@ internal sealed class JobQueue(StoreAddress store, StoreSession db)
     public static StoreStatement Admission(StoreAddress store, Guid id, string part, string user) =>
         new(
             $"""
-            INSERT INTO {store.Table(JobSchema.Owners)}
+            INSERT INTO {store.Table(JobSchema.Owners)}(id, part, owner)
             SELECT @id, @part, @owner WHERE {PerOwnerMax} > (
                 SELECT count(*) FROM {store.Table(JobSchema.Owners)} o
                 {store.Sql.LookUp(store.Table(JobSchema.Jobs), "j", "j.id = o.id")}
@@ -77,8 +77,7 @@ internal sealed class JobQueue(StoreAddress store, StoreSession db)
     }
 
     /// <summary>
-    /// Reads each user's oldest jobs of one kind. A job without a part, as from an older node, joins the first
-    /// lane.
+    /// Reads each user's oldest jobs of one kind. A job without a part joins the first lane.
     /// </summary>
     private Task<List<JobClaim>> ReadPartsAsync(List<JobLane> lanes, int slots) =>
         db.ReadAsync(

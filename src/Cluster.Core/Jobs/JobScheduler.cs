@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using ActorCluster.Background;
 using ActorCluster.Diagnosis;
 using ActorCluster.Events;
@@ -29,14 +27,7 @@ internal sealed class JobScheduler(
     private static readonly TimeSpan TrimInterval = TimeSpan.FromSeconds(10);
 
     private readonly string _table = connection.Store.Table(JobSchema.Schedules);
-    private readonly List<Schedule> _schedules =
-    [
-        .. schedules.Select(s => new Schedule(
-            s.Key.ToLowerInvariant(),
-            s.Value,
-            new(s.Value.Cron, ZoneNames.Find(s.Value.Zone)!)
-        )),
-    ];
+    private readonly List<Schedule> _schedules = Schedule.AllOf(schedules);
 
     private long _trimmedAt = clock.GetTimestamp();
 
@@ -178,7 +169,7 @@ internal sealed class JobScheduler(
     private Task<int> StartScheduleAsync(StoreSession db, Schedule schedule, DateTimeOffset now) =>
         db.RunAsync(
             $"""
-            INSERT INTO {_table} AS known VALUES(@name, @calendar, @now)
+            INSERT INTO {_table} AS known(name, calendar, up_to) VALUES(@name, @calendar, @now)
             ON CONFLICT (name) DO UPDATE SET calendar = excluded.calendar, up_to = excluded.up_to
             WHERE known.calendar <> excluded.calendar
             """,
@@ -211,7 +202,12 @@ internal sealed class JobScheduler(
             return 0;
         await new JobTable(connection.Store, db)
             .AddAsync(
-                due.Select(at => new NewJob(IdOf(name, at), settings.Job.ToLowerInvariant(), settings.Input, DueAt: at))
+                due.Select(at => new NewJob(
+                    schedule.IdAt(at),
+                    settings.Job.ToLowerInvariant(),
+                    settings.Input,
+                    DueAt: at
+                ))
             )
             .ConfigureAwait(false);
         if (calendar.After(upTo) is { } missed && missed <= from)
@@ -224,22 +220,5 @@ internal sealed class JobScheduler(
                 .ConfigureAwait(false);
         }
         return due.Count;
-    }
-
-    /// <summary>
-    /// Derives a job's id from its schedule and time. After a restore, the jobs that the backup lacks are therefore
-    /// queued again with the same ids.
-    /// </summary>
-    private static Guid IdOf(string name, DateTimeOffset due) =>
-        new(SHA256.HashData(Encoding.UTF8.GetBytes($"{name}\n{due.ToUnixTimeSeconds()}")).AsSpan(0, 16));
-
-    private sealed record Schedule(string Name, ScheduleOptions Settings, Calendar Calendar)
-    {
-        /// <summary>
-        /// The columns <c>name</c> and <c>calendar</c> of the schedule's row. <c>calendar</c> changes when the cron
-        /// expression or the time zone is edited, and when the schedule is paused or resumed. The schedule then starts
-        /// again at the current time.
-        /// </summary>
-        public (string Name, string Calendar) Key => (Name, Settings.Enabled ? $"{Settings.Cron} {Settings.Zone}" : "");
     }
 }

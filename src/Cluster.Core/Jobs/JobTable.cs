@@ -14,6 +14,9 @@ internal sealed record NewJob(Guid Id, string Kind, string Input, string Trace =
     /// <summary>A statement for the same transaction. The job is queued only if that changes a row.</summary>
     public StoreStatement? Condition { get; init; }
 
+    /// <summary>Whether the application has chosen the id, and may have used it for another job.</summary>
+    public bool HasChosenId { get; init; }
+
     /// <summary>How long the job must wait before it may start.</summary>
     public TimeSpan Delay { get; init; }
 }
@@ -94,6 +97,17 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
             ))
         );
 
+    /// <summary>Reads the kinds and inputs that are stored under some ids.</summary>
+    public async Task<Dictionary<Guid, (string Kind, string Input)>> ReadRequestsAsync(IEnumerable<Guid> ids) =>
+        (
+            await db.ReadAsync(
+                    row => (Guid.Parse(row.GetString(0)), (row.GetString(1), row.GetString(2))),
+                    $"SELECT id, kind, input FROM {_jobs} WHERE {store.Sql.Among("id", "ids")}",
+                    ("ids", store.Sql.List(ids.Select(id => $"{id}")))
+                )
+                .ConfigureAwait(false)
+        ).ToDictionary();
+
     /// <summary>Returns whether any job is running, or may start.</summary>
     public async Task<bool> IsAnyOpenAsync() =>
         await db.CountAsync(
@@ -147,7 +161,7 @@ internal sealed class JobTable(StoreAddress store, StoreSession db)
                 """,
                 ("state", $"{job.End.State}"),
                 ("said", job.End.Text),
-                ("failed", job.End.IsFailure ? 1 : 0),
+                ("failed", job.End.Failures),
                 ("progress", job.End.State == JobState.Done ? 1.0 : 0.0),
                 ("id", $"{job.Id}"),
                 ("attempt", job.Attempt),

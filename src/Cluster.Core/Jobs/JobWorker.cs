@@ -74,6 +74,8 @@ internal sealed partial class JobWorker(
     /// <summary>The options of the kinds that have their own.</summary>
     public required IReadOnlyDictionary<string, JobKindOptions> KindOptions { get; init; }
 
+    public required IReadOnlyList<Schedule> Schedules { get; init; }
+
     public void Wake()
     {
         if (_wake.CurrentCount == 0)
@@ -256,7 +258,10 @@ internal sealed partial class JobWorker(
     private void StartAttempt(TakenJob job)
     {
         var shared = membership.Snapshot.Live.Options.Jobs;
-        var policy = new RetryPolicy(job.Kind, KindOptions.GetValueOrDefault(job.Kind), shared);
+        var policy = new RetryPolicy(job.Kind, KindOptions.GetValueOrDefault(job.Kind), shared)
+        {
+            NextRun = Schedule.NextRunAfter(Schedules, job.Run),
+        };
         var attempt = new JobAttempt(job, policy, clock, async (run, stop) =>
         {
             await using var scope = services.CreateAsyncScope();

@@ -131,6 +131,7 @@ internal sealed class JobsFeature(
         {
             Parts = Parts,
             KindOptions = KindOptions,
+            Schedules = Schedule.AllOf(schedules),
             OnRecorded = id => AttemptRecorded?.Invoke(id),
         };
         context.WhileServing.Start(

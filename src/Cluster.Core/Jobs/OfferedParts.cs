@@ -20,7 +20,7 @@ internal sealed class OfferedParts(StoreConnection connection, TimeProvider cloc
         if (_offeredAt is { } last && clock.GetElapsedTime(last) < TimeSpan.FromHours(1))
             return;
         var upsert = $"""
-            INSERT INTO {_table} VALUES(@kind, @part, {connection.Store.Sql.NowMs})
+            INSERT INTO {_table}(kind, part, offered_at) VALUES(@kind, @part, {connection.Store.Sql.NowMs})
             ON CONFLICT (kind, part) DO UPDATE SET offered_at = excluded.offered_at
             """;
         foreach (var (kind, part) in lanes)

@@ -83,7 +83,7 @@ public sealed class MailOptions
     public string RootCertificate { get; set; } = "";
 
     /// <summary>The kinds of event to send, separated by commas. The list replaces the default.</summary>
-    /// <value>All except <c>task</c> and <c>condition</c></value>
+    /// <value>All except <c>link</c>, <c>checker</c> and <c>task</c>, which <c>condition</c> covers</value>
     public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
     internal string[] Receivers =>
@@ -151,7 +151,7 @@ public sealed class WebhookOptions
     public string Secret { get; set; } = "";
 
     /// <summary>The kinds of event to send, separated by commas. The list replaces the default.</summary>
-    /// <value>All except <c>task</c> and <c>condition</c></value>
+    /// <value>All except <c>link</c>, <c>checker</c> and <c>task</c>, which <c>condition</c> covers</value>
     public string Events { get; set; } = string.Join(',', ClusterEvent.SentKinds);
 
     internal IEnumerable<string> Validate()

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.Http.Headers;
 
 namespace ActorCluster.Notifications;
@@ -21,26 +20,7 @@ internal static class RetryAfter
     /// <param name="now">The current time, which is used if the response has no <c>Date</c>.</param>
     public static TimeSpan Read(HttpResponseHeaders headers, DateTimeOffset now)
     {
-        if (!headers.NonValidated.TryGetValues("Retry-After", out var values))
-            return TimeSpan.Zero;
-        var seconds = values.Select(value => ParseSeconds(value.Trim(), headers.Date ?? now)).DefaultIfEmpty().Max();
-        return TimeSpan.FromSeconds(Math.Clamp(seconds, 0, Longest.TotalSeconds));
-    }
-
-    /// <summary>
-    /// Parses one header value. .NET's parser accepts neither fractions nor numbers beyond 32 bits, and receivers send
-    /// both.
-    /// </summary>
-    private static double ParseSeconds(string value, DateTimeOffset now)
-    {
-        var startsWithDigit = value is [>= '0' and <= '9', ..];
-        if (
-            startsWithDigit
-            && double.TryParse(value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
-        )
-            return seconds;
-        if (RetryConditionHeaderValue.TryParse(value, out var parsed) && parsed.Date is { } date)
-            return (date - now).TotalSeconds;
-        return 0;
+        var asked = headers.RetryAfter?.Delta ?? (headers.RetryAfter?.Date - (headers.Date ?? now)) ?? TimeSpan.Zero;
+        return TimeSpan.FromTicks(Math.Clamp(asked.Ticks, 0, Longest.Ticks));
     }
 }

@@ -11,11 +11,7 @@ namespace ActorCluster.Persistence;
 /// </summary>
 internal sealed class JournalFeature(NodeState node) : NodeFeature
 {
-    public static readonly IReadOnlyList<Migration> Tables =
-    [
-        new("journal", 1, JournalSchema.Statements),
-        new("journal", 2, TagRepair.Statements),
-    ];
+    public static readonly IReadOnlyList<Migration> Tables = [new("journal", 1, JournalSchema.Statements)];
 
     private readonly TaskCompletionSource _tablesReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

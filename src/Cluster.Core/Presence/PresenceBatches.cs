@@ -6,11 +6,7 @@ using Akka.Event;
 namespace ActorCluster.Presence;
 
 /// <summary>Announcements and watches, which the receiving node passes to its shard region.</summary>
-internal sealed record PresenceBatch(IReadOnlyList<IUserListMessage> Messages) : IWire, IDeadLetterSuppression
-{
-    /// <summary>The name by which a node announces that its release can deserialize this message.</summary>
-    public const string Capability = "actorcluster:presence-batches";
-}
+internal sealed record PresenceBatch(IReadOnlyList<IUserListMessage> Messages) : IWire, IDeadLetterSuppression { }
 
 /// <summary>Sends the messages for all buckets of one node together. Thread-safe.</summary>
 /// <remarks>A bucket's node is only a shortcut: its shard region forwards a message whose bucket has moved.</remarks>
@@ -24,7 +20,7 @@ internal sealed class PresenceBatches(Action<object> toRegion, Action<string, ob
     public void HeardFrom(string bucket, string address) => _homes[bucket] = address;
 
     /// <param name="messages">The messages.</param>
-    /// <param name="recipients">The addresses of the other members that understand batches.</param>
+    /// <param name="recipients">The addresses of the other members.</param>
     public void Send(IEnumerable<IUserListMessage> messages, IReadOnlyCollection<string> recipients)
     {
         foreach (var ofNode in messages.GroupBy(message => _homes.GetValueOrDefault(message.Bucket, "")))

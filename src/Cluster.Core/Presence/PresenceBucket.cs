@@ -147,10 +147,6 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 OnWatch(watch);
                 EnsureSweepTimer();
                 break;
-            case RoomsChangedNotice notice:
-                foreach (var node in _directory.NodesOf(notice.User))
-                    Context.ActorSelection(PresenceRegion.InboxPath(node.Address)).Tell(notice);
-                break;
             case Loaded { Statuses: { } statuses }:
                 foreach (var (user, stored) in statuses)
                     _statuses.TryAdd(user, stored);

@@ -11,7 +11,6 @@ internal sealed class PresenceHost : IPresenceHost
     private readonly EntityHost _entities;
     private readonly LocalConnections _connections = new();
     private readonly PresenceWatches _watches = new();
-    private readonly ReadAnnouncer _reads;
     private readonly PresenceBatches _batches;
     private volatile ActorSystem? _system;
     private volatile UniqueAddress? _self;
@@ -19,7 +18,6 @@ internal sealed class PresenceHost : IPresenceHost
     public PresenceHost(EntityHost entities)
     {
         _entities = entities;
-        _reads = new ReadAnnouncer(() => OtherNodes(), TellNode);
         _batches = new PresenceBatches(Tell, TellNode);
         entities.Ticked += Announce;
     }
@@ -30,10 +28,14 @@ internal sealed class PresenceHost : IPresenceHost
     /// <inheritdoc cref="IRoomHost.MarkedRead" />
     public event Action<ReadPositionUpdate>? MarkedRead;
 
-    /// <summary>Returns the nodes that are notified of read positions and changed room lists.</summary>
-    public Func<IReadOnlyList<ClientNode>> OtherNodes { get; set; } = static () => [];
+    /// <summary>
+    /// Returns the addresses of the nodes that are notified of read positions and changed room lists.
+    /// </summary>
+    public Func<IReadOnlyList<string>> OtherNodes { get; set; } = static () => [];
 
-    /// <summary>Returns the addresses of the other members that understand a <see cref="PresenceBatch"/>.</summary>
+    /// <summary>
+    /// Returns the addresses of the other members to which it may send a <see cref="PresenceBatch"/>.
+    /// </summary>
     public Func<IReadOnlyList<string>> BatchRecipients { get; set; } = static () => [];
 
     /// <summary>The presence shard region. The argument names the call that enables it, for error messages.</summary>
@@ -51,7 +53,16 @@ internal sealed class PresenceHost : IPresenceHost
     /// </summary>
     public void AnnounceRead(IReadOnlyList<ReadPositionUpdate> positions)
     {
-        _reads.Announce(positions);
+        // Sending to every node takes fewer messages than routing through each user's presence bucket.
+        if (OtherNodes() is { Count: > 0 } nodes)
+        {
+            foreach (var update in ReadPositionsUpdate.Split(positions))
+            {
+                foreach (var node in nodes)
+                    TellNode(node, update);
+            }
+        }
+
         foreach (var position in positions)
             MarkedRead?.Invoke(position);
     }
@@ -62,7 +73,7 @@ internal sealed class PresenceHost : IPresenceHost
     {
         var notice = new RoomsChangedNotice(PresenceRegion.BucketOf(user), user);
         foreach (var node in OtherNodes())
-            TellNode(node.Address, notice);
+            TellNode(node, notice);
         RoomsChanged?.Invoke(user);
     }
 
@@ -161,7 +172,6 @@ internal sealed class PresenceHost : IPresenceHost
     private void Announce(long nowMs)
     {
         var now = TimeSpan.FromMilliseconds(nowMs);
-        _reads.Tick(now);
         if (Region.Actor is null)
             return;
         List<IUserListMessage> due = [.. _connections.DueAnnouncements(_self!, now), .. _watches.DueWatches(now)];

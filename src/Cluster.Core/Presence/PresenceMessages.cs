@@ -36,11 +36,11 @@ internal sealed record SetStatus(string Bucket, long Number, string User, Availa
     : IPresenceMessage
 {
     /// <summary>
-    /// Whether to delete all that is stored about the user instead. A node of an older release only sets the status.
+    /// Whether to delete all that is stored about the user instead.
     /// </summary>
     public bool Erases { get; init; }
 
-    /// <summary>Whether only the text changes. A node of an older release also sets the availability.</summary>
+    /// <summary>Whether only the text changes.</summary>
     public bool KeepsShow { get; init; }
 
     /// <summary>The id by which a client's retry is recognized; the default for none.</summary>
@@ -70,7 +70,7 @@ internal sealed record PresenceUpdate(string Bucket, long BucketRunId, IReadOnly
         IDeadLetterSuppression;
 
 /// <summary>
-/// Reports that a user's room list has changed. An older release sends it to the bucket, which forwards it.
+/// Reports that a user's room list has changed. It goes to each node, and not to the bucket.
 /// </summary>
 internal sealed record RoomsChangedNotice(string Bucket, string User) : IPresenceMessage;
 

@@ -93,7 +93,8 @@ internal sealed class ReportStore(NodeState node, Func<long, string, IEnumerable
             var id = Math.Max(last + 1, Now);
             await db.RunAsync(
                     $"""
-                    INSERT INTO {_reports}
+                    INSERT INTO {_reports}(
+                        id, at, room, title, head, user_name, reporter, reason, seq, said_at, message, decision)
                     VALUES(@id, @now, @room, @title, @head, @user, @reporter, @reason, @seq, @saidAt, @message, 0)
                     """,
                     [.. values, ("id", id)]
@@ -134,7 +135,8 @@ internal sealed class ReportStore(NodeState node, Func<long, string, IEnumerable
                 ("settled", _sql.List(settled.Select(RoomJournal.IdOf))),
             ];
             var insert = $"""
-                INSERT INTO {_decisions}
+                INSERT INTO {_decisions}(
+                    id, at, user_name, moderator, deletes, bans, removes, since, until, reason, work)
                 SELECT id, @now, user_name, @moderator, @deletes, @bans, @removes, @since, @until, @reason, @work
                 FROM {_reports} WHERE id = @id AND decision = 0
                 """;

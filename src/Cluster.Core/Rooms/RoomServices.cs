@@ -1,10 +1,12 @@
+using ActorCluster.Entities;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>The services that the features of all kinds of room share on one node.</summary>
 /// <param name="Settings">The limits of rooms.</param>
 /// <param name="Host">Sends commands and queries to rooms.</param>
 /// <param name="ActorSetup">The dependencies of the rooms' actors.</param>
-internal sealed record RoomServices(RoomSettings Settings, IRoomHost Host, RoomActorSetup ActorSetup)
+internal sealed record RoomServices(CallLimits Settings, IRoomHost Host, RoomActorSetup ActorSetup)
 {
     /// <summary>Reads the rooms' events and tables.</summary>
     public RoomJournal Journal => ActorSetup.Journal;

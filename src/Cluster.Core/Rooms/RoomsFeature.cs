@@ -1,4 +1,5 @@
 using ActorCluster.Background;
+using ActorCluster.Diagnosis;
 using ActorCluster.Files;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -13,6 +14,7 @@ namespace ActorCluster.Rooms;
 internal sealed class RoomsFeature(
     NodeState node,
     RoomServices rooms,
+    ClusterRetention retention,
     JournalStore writer,
     IReadOnlyList<RoomKindFeature> kinds
 ) : NodeFeature
@@ -22,6 +24,7 @@ internal sealed class RoomsFeature(
         new("rooms", 1, RoomSchema.Statements),
         new("rooms", 2, RoomSchema.ForApplications),
         new("rooms", 3, RoomSchema.ForConversations),
+        new("rooms", 4, RoomSchema.ForBlockers),
         new("files", 1, FileTables.Statements),
         new("files", 2, FileTables.StatementsForStores),
         new("files", 3, FileTables.StatementsForHashes),
@@ -49,6 +52,14 @@ internal sealed class RoomsFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
+    public override IEnumerable<Finding?> Warnings => [retention.Check()];
+
+    public override void Configure(NodeContext context)
+    {
+        if (kinds.Any(kind => kind.Plan is not null))
+            node.Capabilities.Add(retention.Own.ToCapability());
+    }
+
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
         if (kinds.All(kind => kind.Plan is null))
@@ -74,14 +85,9 @@ internal sealed class RoomsFeature(
                 Clock = node.Clock,
             }
         );
-        if (rooms.Settings.JournalAge <= TimeSpan.Zero)
+        if (retention.Own.Age == TimeSpan.Zero)
             return;
-        var expiry = new RoomExpiry(
-            writer.DisposeWith(context.System),
-            rooms.Settings.JournalAge,
-            s_shortDelay,
-            node.Clock
-        );
+        var expiry = new RoomExpiry(writer.DisposeWith(context.System), s_shortDelay, node.Clock);
         context.Run(
             new(TaskNames.Retention, "Expired messages are not deleted", s_hourly, stop =>
                 ExpireAsync(expiry, context, stop)
@@ -108,7 +114,9 @@ internal sealed class RoomsFeature(
     /// </summary>
     private async Task<NextStep> ExpireAsync(RoomExpiry expiry, NodeContext context, CancellationToken stop)
     {
-        var pass = await expiry.PassAsync(RulesOf, stop).ConfigureAwait(false);
+        if (retention.Current.Age is not { Ticks: > 0 } age)
+            return NextStep.AfterPeriod;
+        var pass = await expiry.PassAsync(age, RulesOf, stop).ConfigureAwait(false);
         if (pass.Rooms > 0)
         {
             context.Log.EventsExpired(pass.Events, pass.Rooms);

@@ -10,8 +10,11 @@ namespace ActorCluster.Search;
 /// A change to <see cref="SearchKeys"/> or <see cref="TextFold"/> needs new tables, so that no release reads segments
 /// in a format that it does not know.
 /// </remarks>
-internal sealed class IndexTables(StoreAddress store)
+internal sealed class IndexTables(StoreAddress store, IndexNames names)
 {
+    public IndexTables(StoreAddress store)
+        : this(store, new("ac_search2_state", "ac_search2_segment", "ac_search2_part", "ac_search2_edit")) { }
+
     /// <summary>
     /// The <c>rebuild_at</c> value of a segment that must be rebuilt immediately. That column is the Unix time in
     /// milliseconds at which a rebuild is due, or 0 for none.
@@ -33,18 +36,18 @@ internal sealed class IndexTables(StoreAddress store)
     /// A table with one row. Its <c>version</c> fences concurrent writers, and <c>seen</c> is the journal position up
     /// to which edits and deletions have been recorded.
     /// </summary>
-    public string State { get; private init; } = store.Table("ac_search2_state");
+    public string State { get; } = store.Table(names.State);
 
     /// <summary>
     /// The table of segments. A segment that is not <c>live</c> is still being written, or was replaced.
     /// </summary>
-    public string Segments { get; private init; } = store.Table("ac_search2_segment");
+    public string Segments { get; } = store.Table(names.Segments);
 
     /// <summary>The table with the segments' parts, which hold the <see cref="Postings"/>.</summary>
-    public string Parts { get; private init; } = store.Table("ac_search2_part");
+    public string Parts { get; } = store.Table(names.Parts);
 
     /// <summary>The table with the positions of messages that were edited since their segment was built.</summary>
-    public string Edits { get; private init; } = store.Table("ac_search2_edit");
+    public string Edits { get; } = store.Table(names.Edits);
 
     public IReadOnlyList<string> Statements =>
         [
@@ -52,7 +55,7 @@ internal sealed class IndexTables(StoreAddress store)
                 CREATE TABLE IF NOT EXISTS {State}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, seen BIGINT NOT NULL)
                 """,
-            $"INSERT INTO {State} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+            $"INSERT INTO {State}(one, version, seen) VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
                 // The columns hold the properties of Segment. "parts" and "messages" are counts, and "oldest" and
                 // "newest" are times of messages in Unix milliseconds.
                 $"""
@@ -117,51 +120,18 @@ internal sealed class IndexTables(StoreAddress store)
             }
         );
 
-    /// <summary>
-    /// Returns the statements that put the segments of a range of journal positions on hold, in this index and in that
-    /// of release 0.2.1. Segments that replace them inherit the hold.
-    /// </summary>
-    /// <remarks>
-    /// If the range includes positions that an index does not cover yet, the indexer may be building a segment for them
-    /// from rows that it read before the erasure changed them. That index's version is therefore raised, which makes
-    /// the commit of such a segment fail.
-    /// </remarks>
-    public StoreStatement[] Hold(long first, long last) =>
-        [.. CurrentAndPrevious.SelectMany(index => index.HoldStatements(first, last))];
-
-    /// <summary>
-    /// The statements that flag the segments on hold for an immediate rebuild, and fence off a segment that is being
-    /// built from the rows as they were before the erasure.
-    /// </summary>
-    public StoreStatement[] ReleaseHolds => [.. CurrentAndPrevious.SelectMany(index => index.ReleaseStatements())];
-
-    /// <summary>
-    /// The query that counts, in this index and that of release 0.2.1, the segments that <see cref="ReleaseHolds"/> has
-    /// flagged and that are still stored.
-    /// </summary>
-    public string CountOutdated =>
-        $"SELECT {string.Join(" + ", CurrentAndPrevious.Select(index => index.OutdatedCount))}";
-
     private string End => $"(SELECT coalesce(max(last_position), 0) FROM {Segments} WHERE live = 1)";
 
-    private string OutdatedCount => $"(SELECT count(*) FROM {Segments} WHERE rebuild_at = {RebuildNow})";
-
-    private IndexTables[] CurrentAndPrevious => [new(store), Previous(store)];
-
     /// <summary>
-    /// Returns the tables of the index of release 0.2.1, which folds text differently. Only nodes of that release read
-    /// and build it.
+    /// Returns the statements that put the segments of a range of journal positions on hold. Segments that replace them
+    /// inherit the hold.
     /// </summary>
-    public static IndexTables Previous(StoreAddress store) =>
-        new(store)
-        {
-            State = store.Table("ac_search_state"),
-            Segments = store.Table("ac_search_segment"),
-            Parts = store.Table("ac_search_part"),
-            Edits = store.Table("ac_search_edit"),
-        };
-
-    private StoreStatement[] HoldStatements(long first, long last) =>
+    /// <remarks>
+    /// If the range includes positions that the index does not cover yet, the indexer may be building a segment for
+    /// them from rows that it read before the erasure changed them. The index's version is therefore raised, which
+    /// makes the commit of such a segment fail.
+    /// </remarks>
+    public StoreStatement[] Hold(long first, long last) =>
         [
             new(
                 $"""
@@ -176,9 +146,21 @@ internal sealed class IndexTables(StoreAddress store)
             ),
         ];
 
-    private StoreStatement[] ReleaseStatements() =>
+    /// <summary>
+    /// The query that counts the segments that <see cref="ReleaseHolds"/> has flagged, and that are still stored.
+    /// </summary>
+    public string CountOutdated => $"SELECT count(*) FROM {Segments} WHERE rebuild_at = {RebuildNow}";
+
+    /// <summary>
+    /// The statements that flag the segments on hold for an immediate rebuild, and fence off a segment that is being
+    /// built from the rows as they were before the erasure.
+    /// </summary>
+    public StoreStatement[] ReleaseHolds =>
         [
             new($"UPDATE {State} SET version = version + 1"),
             new($"UPDATE {Segments} SET rebuild_at = {RebuildNow} WHERE rebuild_at = {OnHold}"),
         ];
 }
+
+/// <summary>The names of an index's tables, without their schema.</summary>
+internal sealed record IndexNames(string State, string Segments, string Parts, string Edits);

@@ -57,7 +57,8 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
         await CommitAsync([
                 new(
                     $"""
-                    INSERT INTO {_tables.Segments}
+                    INSERT INTO {_tables.Segments}(
+                        id, live, after_position, last_position, parts, messages, oldest, newest, is_full, rebuild_at)
                     VALUES(@id, 0, @after, @last, @parts, @messages, @oldest, @newest, @full, 0)
                     """,
                     ("id", segment.Id),
@@ -71,7 +72,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
                 ),
             ])
             .ConfigureAwait(false);
-        var insert = $"INSERT INTO {_tables.Parts} VALUES(@id, @data)";
+        var insert = $"INSERT INTO {_tables.Parts}(id, data) VALUES(@id, @data)";
         foreach (var batch in parts.Index().Chunk(_partsPerCommit))
             await CommitAsync(
                     batch.Select(part => new StoreStatement(
@@ -193,7 +194,7 @@ internal sealed class IndexWriter(StoreAddress store, IndexTables tables) : IAsy
         );
         if (isEdit)
             yield return new(
-                $"INSERT INTO {_tables.Edits} VALUES(@position) ON CONFLICT DO NOTHING",
+                $"INSERT INTO {_tables.Edits}(position) VALUES(@position) ON CONFLICT DO NOTHING",
                 ("position", position)
             );
     }

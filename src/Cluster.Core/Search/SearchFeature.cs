@@ -20,18 +20,11 @@ internal sealed class SearchFeature(
 {
     public static readonly IReadOnlyList<Migration> Tables =
     [
-        new("search", 1, store => IndexTables.Previous(store).Statements),
-        new("search", 2, store => [.. new IndexTables(store).Statements, .. FinishedErasures.Statements(store)]),
+        new("search", 2, store => new IndexTables(store).Statements),
     ];
 
     /// <summary>
-    /// The entry in <see cref="NodeState.Capabilities"/> by which nodes of release 0.2.1 announce that they can build
-    /// that release's own, older index. They use it to choose which of them builds that index.
-    /// </summary>
-    public const string PreviousIndexCapability = "actorcluster:index";
-
-    /// <summary>
-    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it can build the current index.
+    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it can build the index.
     /// </summary>
     private const string IndexCapability = "actorcluster:index2";
     private static readonly TimeSpan s_dropInterval = TimeSpan.FromSeconds(10);
@@ -97,12 +90,6 @@ internal sealed class SearchFeature(
     {
         try
         {
-            if (
-                !node.Snapshot.Incarnations.Any(row =>
-                    row.State != IncarnationState.Down && row.Has(PreviousIndexCapability)
-                )
-            )
-                await indexer.DropPreviousIndexAsync(stop).ConfigureAwait(false);
             if (!isIndexEnabled)
             {
                 await indexer.DropAsync(stop).ConfigureAwait(false);

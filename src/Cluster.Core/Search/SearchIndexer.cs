@@ -10,8 +10,7 @@ namespace ActorCluster.Search;
 /// waste work.
 /// </summary>
 /// <remarks>
-/// It reads events from the journal after they are committed, so it also indexes the events of older releases, and no
-/// chat message waits for it.
+/// It reads events from the journal after they are committed, so no chat message waits for it.
 /// </remarks>
 internal sealed class SearchIndexer : IAsyncDisposable
 {
@@ -23,7 +22,6 @@ internal sealed class SearchIndexer : IAsyncDisposable
     private readonly MessageRows _rows;
     private readonly IndexTables _tables;
     private readonly IndexWriter _writer;
-    private readonly FinishedErasures _erasures;
     private readonly SweepPace _comparisons;
 
     /// <summary>
@@ -43,7 +41,6 @@ internal sealed class SearchIndexer : IAsyncDisposable
         _rows = new MessageRows(store, _reader);
         _tables = new IndexTables(store);
         _writer = new IndexWriter(store, _tables);
-        _erasures = new FinishedErasures(store, _reader);
     }
 
     /// <summary>The number of journal positions that were not indexed at the last step.</summary>
@@ -59,12 +56,6 @@ internal sealed class SearchIndexer : IAsyncDisposable
     {
         var seen = await _writer.LoadAsync().ConfigureAwait(false);
         var segments = await _tables.ReadLiveSegmentsAsync(_reader).ConfigureAwait(false);
-        if (await _erasures.RebuildStatementsAsync(segments).ConfigureAwait(false) is { Count: > 0 } rebuildStatements)
-        {
-            await _writer.CommitAsync(rebuildStatements).ConfigureAwait(false);
-            return true;
-        }
-
         var settled = await ReadSettledPositionAsync(stop).ConfigureAwait(false);
         Backlog = Math.Max(0, settled - (segments.LastOrDefault()?.Last ?? 0));
         if (segments.Count > 0 && (seen, settled) != _recordedRange)
@@ -94,21 +85,6 @@ internal sealed class SearchIndexer : IAsyncDisposable
     /// </summary>
     /// <inheritdoc cref="StepAsync" path="/exception" />
     public Task DropAsync(CancellationToken stop) => _writer.DropAsync(_reader, stop);
-
-    /// <summary>
-    /// Deletes the older index that release 0.2.1 builds, because it would keep traces of texts that are deleted later.
-    /// Call it once no node of that release is left to update it.
-    /// </summary>
-    /// <inheritdoc cref="StepAsync" path="/exception" />
-    public async Task DropPreviousIndexAsync(CancellationToken stop)
-    {
-        var previous = IndexTables.Previous(_store);
-        var any = new StoreStatement($"SELECT id FROM {previous.Segments} LIMIT 1");
-        if (await _reader.ReadAsync(any, row => row.GetInt64(0)).ConfigureAwait(false) is [])
-            return;
-        await using var writer = new IndexWriter(_store, previous);
-        await writer.DropAsync(_reader, stop).ConfigureAwait(false);
-    }
 
     public ValueTask DisposeAsync() => _writer.DisposeAsync();
 

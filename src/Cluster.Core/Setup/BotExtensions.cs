@@ -11,7 +11,7 @@ public static class BotExtensions
     /// of missed messages. Call it on every node.
     /// </summary>
     /// <remarks>
-    /// A room that has only bots and no owner goes to the first person who joins. A bot owns a room only if it calls
+    /// A bot owns a room only if it calls
     /// <c>CreateAsync</c>, is appointed, or owned it before it was declared. Conferences treat a bot like any other
     /// user.
     /// </remarks>

@@ -52,7 +52,7 @@ public static class ClusterNodeExtensions
         defaults?.Invoke(options);
         var imported = NodeImport.Read(options, section);
         var importErrors = ClusterOptionsBinder.Bind(options, imported.Settings);
-        var (bindingErrors, ignored, warnings) = ClusterOptionsBinder.Bind(options, section);
+        var bindingErrors = ClusterOptionsBinder.Bind(options, section);
         if (imported.Hosts.Count > 0)
             options.Node.Name = imported.Settings["Cluster:Node:Name"]; // Use the imported host list's spelling.
         complete?.Invoke(options);
@@ -66,6 +66,7 @@ public static class ClusterNodeExtensions
         options.Node.IsListed = imported.Settings.GetValueOrDefault("Cluster:Node:Clients") == options.Node.Clients;
         string[] errors =
         [
+            .. imported.Mistakes,
             .. importErrors,
             .. bindingErrors,
             .. NodeImport.Validate(imported, options),
@@ -81,17 +82,9 @@ public static class ClusterNodeExtensions
             ClusterSecret.GetOrCreate(options.Secrets),
             knownStore
         ));
-        node.SettingWarnings.AddRange([.. warnings, .. imported.Warnings, .. AkkaConflicts.Resolve(akka)]);
+        node.SettingWarnings.AddRange(AkkaConflicts.Resolve(akka));
         akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Routes);
-        CoreFeatures.Add(
-            akka,
-            node,
-            new OptionsFeature(state, options, section.Path, node.SettingWarnings)
-            {
-                Ignored = ignored,
-                Imported = imported.Keys,
-            }
-        );
+        CoreFeatures.Add(akka, node, new OptionsFeature(state, options, section.Path) { Imported = imported.Keys });
         return akka.WithActors(async (system, _) => await node.Stages.StartAsync(system).ConfigureAwait(false));
     }
 

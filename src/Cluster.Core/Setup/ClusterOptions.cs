@@ -235,15 +235,13 @@ public sealed class LimitOptions
     /// The maximum number of one user's connections to this node: 1 to 1,000,000, or 0 for no limit. Further ones are
     /// rejected with <c>Full</c>.
     /// </summary>
-    /// <value>0; 100 in the template</value>
-    public int UserConnections { get; set; }
+    public int UserConnections { get; set; } = 100;
 
     /// <summary>
     /// The maximum number of streamed messages that one user's clients keep open through this node: 1 to 1,000,000, or
     /// 0 for no limit. Further ones are rejected with <c>TooManyOpen</c>.
     /// </summary>
-    /// <value>0; 20 in the template</value>
-    public int UserOpenMessages { get; set; }
+    public int UserOpenMessages { get; set; } = 20;
 
     /// <summary>
     /// How many megabytes this node buffers for all its clients, 16 to 1,000,000. Beyond that, it drops the connections
@@ -275,20 +273,23 @@ public sealed class LimitOptions
     public int RoomMessages { get; set; }
 }
 
-/// <summary>How long rooms keep their history. Messages of the last 24 hours stay in any case.</summary>
+/// <summary>
+/// How long rooms keep their history. A limit applies only while all nodes have it, and messages of the last 24 hours
+/// stay in any case.
+/// </summary>
 public sealed class RetentionOptions
 {
     /// <summary>
     /// How long a room's events are retained: 2 to 36,500 days, or 0 for no limit. Older events are never returned, and
     /// are deleted with their files.
     /// </summary>
-    public TimeSpan JournalAge { get; set; } = TimeSpan.FromDays(365);
+    public TimeSpan JournalAge { get; set; }
 
     /// <summary>
     /// How many events of each room are retained: at least 10,000, or 0 for no limit. The events of the last day are
     /// always kept.
     /// </summary>
-    public long JournalRows { get; set; } = 1_000_000;
+    public long JournalRows { get; set; }
 }
 
 /// <summary>What a running node does when it is downed.</summary>

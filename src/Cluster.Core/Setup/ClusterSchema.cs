@@ -6,13 +6,13 @@ using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.History;
 using ActorCluster.Jobs;
-using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using ActorCluster.UserData;
 
 namespace ActorCluster.Hosting;
@@ -29,7 +29,6 @@ internal static class ClusterSchema
         .. ConferencesFeature.Tables,
         .. JobsFeature.Tables,
         .. BackupsFeature.Tables,
-        .. LegacyFeature.Tables,
         .. DiagnosticsFeature.Tables,
         .. AdminFeature.Tables,
         .. SearchFeature.Tables,
@@ -40,6 +39,7 @@ internal static class ClusterSchema
         .. TaskReportFeature.Tables,
         .. ConditionsFeature.Tables,
         .. HistoryFeature.Tables,
+        .. UpgradesFeature.Tables,
     ];
 
     /// <summary>Prepares a database in the same way as a starting node.</summary>
@@ -48,5 +48,12 @@ internal static class ClusterSchema
         TakeOver takeOver,
         Action<string> reportWait,
         CancellationToken cancel = default
-    ) => StorePreparation.RunAsync(store, All, reportWait, [new DatabaseCheck(store, known: null), takeOver], cancel);
+    ) =>
+        StorePreparation.RunAsync(
+            store,
+            All,
+            reportWait,
+            [new DatabaseCheck(store, known: null), takeOver, new UserIdCheck(store, choice: null)],
+            cancel
+        );
 }

@@ -1,5 +1,4 @@
 using ActorCluster.Admin;
-using ActorCluster.Background;
 using ActorCluster.Backups;
 using ActorCluster.Chat;
 using ActorCluster.Commands;
@@ -13,7 +12,6 @@ using ActorCluster.Files;
 using ActorCluster.History;
 using ActorCluster.Hooks;
 using ActorCluster.Jobs;
-using ActorCluster.Legacy;
 using ActorCluster.Lifecycle;
 using ActorCluster.Notifications;
 using ActorCluster.Persistence;
@@ -22,6 +20,7 @@ using ActorCluster.Reports;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Sharding;
+using ActorCluster.Upgrades;
 using ActorCluster.UserData;
 using Akka.Hosting;
 
@@ -58,15 +57,23 @@ internal static class CoreFeatures
         node.Add(new HooksFeature(state, node.Controllers, options.Hooks, options.Checkers, jobs));
         node.Add(jobs);
 
+        var retention = new ClusterRetention(
+            new(options.Retention.JournalAge, options.Retention.JournalRows),
+            () => state.Snapshot,
+            state.Clock
+        );
         var roomJournal = new RoomJournal(
             state.Store,
-            options.Retention.JournalAge,
+            () => retention.Current,
             state.Clock,
             options.Inbox.ReplyNotices,
-            options.Inbox.BlocksHide,
-            previewsSkipDeleted: options.Inbox.Reports
+            options.Inbox.BlocksHide
         );
-        var limits = RoomSettingsOf(options);
+        var limits = new CallLimits
+        {
+            AskTimeout = options.Limits.AskTimeout,
+            PassivateAfter = options.Limits.PassivateAfter,
+        };
         var host = new ChatHost(state, limits, roomJournal, state.Clock, state.Meters)
         {
             Inbox = options.Inbox,
@@ -77,7 +84,7 @@ internal static class CoreFeatures
         var presence = new PresenceFeature(state, host.Presence);
         var conferences = new ConferencesFeature(state, rooms, host.Tell);
         List<RegionFeature> regions = [chat, presence, conferences];
-        node.Add(new RoomsFeature(state, rooms, journal.Store, [chat, conferences]));
+        node.Add(new RoomsFeature(state, rooms, retention, journal.Store, [chat, conferences]));
         node.Add(new FilesFeature(state, roomJournal.Files.Contents, options.Files, options.Secrets));
         node.Add(new UnreadFeature(state, roomJournal, journal.Store, chat, conferences));
         node.Add(new SearchFeature(state, host.Search, options.Search.Index, [chat, conferences]));
@@ -99,8 +106,9 @@ internal static class CoreFeatures
         }
 
         node.Add(new BackupsFeature(state, node.Controllers, options.Backup, roomJournal.Files.Contents));
-        node.Add(new LegacyFeature(state, host));
         node.Add(new UserDataFeature(state, host, roomJournal, journal.Store, [chat, conferences], kinds));
+        node.Add(new UpgradesFeature(state, host));
+        node.Add(new UserIdsFeature(state));
         node.Add(new HistoryFeature(state, host, journal.Store, chat));
         var diagnostics = node.Add(new DiagnosticsFeature(state, regions));
         node.Add(new ConditionsFeature(state, options.Backup));
@@ -112,39 +120,13 @@ internal static class CoreFeatures
         // database as unavailable too.
         roomJournal.IsUnavailable = () => state.Membership?.StoreError is not null || diagnostics.IsUnfenced;
 
-        // Capabilities are strings that a node publishes in the membership table to announce what its release supports.
-        // Other nodes check them during a rolling update.
-        state.Capabilities.UnionWith(RoomCodecs.All.Capabilities);
-        state.Capabilities.UnionWith([
-            ConferenceWire.GuestsCapability,
-            EntityBatch.Capability,
-            FeedFeature.Capability,
-            ReadPositionsUpdate.Capability,
-            PresenceBatch.Capability,
-            Thumbnail.Capability,
-        ]);
-        state.Capabilities.UnionWith([
-            ConditionsFeature.Capability,
-            FileStores.Capability,
-            ConferenceWire.StagesCapability,
-            TaskPlacement.Capability,
-            EntityKindsFeature.Capability,
-        ]);
+        state.Capabilities.UnionWith(CommaList.Split(ReleaseLevel.AwaitedByPreviousRelease));
         akka.WithClusterJournal(journal.Store, asDefaults: state.OwnsCluster)
             .WithCustomSerializer("actorcluster", [typeof(IWire)], system => new WireSerializer(
                 system,
                 [.. JsonWire.Types, .. NodeControllerWire.Types, .. regions.SelectMany(region => region.WireTypes)]
             ));
     }
-
-    private static RoomSettings RoomSettingsOf(ClusterOptions options) =>
-        new()
-        {
-            AskTimeout = options.Limits.AskTimeout,
-            PassivateAfter = options.Limits.PassivateAfter,
-            JournalAge = options.Retention.JournalAge,
-            JournalRows = options.Retention.JournalRows,
-        };
 
     /// <summary>Binds and validates the options for a node in the application's own Akka cluster.</summary>
     /// <exception cref="ClusterStartException">
@@ -153,7 +135,8 @@ internal static class CoreFeatures
     private static OptionsFeature BindInExistingCluster(ClusterNode node)
     {
         var options = new ClusterOptions();
-        var (bindingErrors, ignored, warnings) = ClusterOptionsBinder.Bind(options, node.Settings);
+        var section = node.SharesSettings ? HostSettings.KeysOf<ClusterOptions>(node.Settings) : node.Settings;
+        var bindingErrors = ClusterOptionsBinder.Bind(options, section);
         options.Node = node.State.Options.Node;
         options.Store = node.State.Options.Store;
         if (
@@ -161,7 +144,6 @@ internal static class CoreFeatures
             { IsEmpty: false } errors
         )
             throw new ClusterStartException(string.Join('\n', errors));
-        node.SettingWarnings.AddRange([.. warnings.Except(node.SettingWarnings)]);
-        return new OptionsFeature(node.State, options, node.Settings.Path, node.SettingWarnings) { Ignored = ignored };
+        return new OptionsFeature(node.State, options, node.Settings.Path);
     }
 }

@@ -123,16 +123,12 @@ internal sealed class GatewayNode(
             LastDecisions: node.Membership?.Decisions ?? [],
             LastEnd: node.End?.Reason,
             ActiveEntities: counts?.Entities ?? 0,
-            UncommittedRows: 0,
             Witnesses: _ownCluster?.Witnesses?.Status ?? [],
             BrokenLinks: _ownCluster?.RelayedLinks?.Status ?? [],
             Settings: new SettingsStatus(
                 Live.Version,
                 membership.HasSharedSettings ? Live.DifferencesTo(LiveOptions.FromConfiguration(node.Options)) : []
             ),
-            FailingTimers: 0,
-            LacksAssentOf: [],
-            PoolDelaySeconds: 0,
             PolicyFault: (_ownCluster?.Rules.Resolver as ApplicationResolver)?.FirstError
         )
         {
@@ -149,8 +145,7 @@ internal sealed class GatewayNode(
             node.CanReach(incarnation),
             incarnation.Address[(incarnation.Address.LastIndexOf('@') + 1)..],
             incarnation.Url,
-            incarnation.DownReason,
-            Sick: false
+            incarnation.DownReason
         )
         {
             EmptyBy = incarnation.DrainBy,

@@ -22,7 +22,7 @@ internal static class NodeImport
         var imported = ImportResult.FromFiles([
             .. new[] { files.CamIni, files.LoadBalanceXml, files.FactoryXml }
                 .Where(path => path.Length > 0)
-                .Select(ForeignFile.Read),
+                .Select(path => ForeignFile.Read(path) with { EncodingName = files.Encoding }),
         ]);
         if ((section["Node:Name"]?.Trim() ?? imported.Node) is { } nodeName)
             imported.SelectNode(nodeName);

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Import;
@@ -10,31 +9,21 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorCluster.Hosting;
 
 /// <summary>
-/// Holds the bound options. At startup it logs the ignored and imported settings, warns of misspelled keys, and
+/// Holds the bound options. At startup it logs the imported settings, rejects misspelled keys, and
 /// announces the node's listen URL if no client URL is configured.
 /// </summary>
 /// <param name="node">The node's state.</param>
 /// <param name="options">The validated options.</param>
 /// <param name="section">The path of the options' configuration section.</param>
-/// <param name="warnings">The node's list of warnings about settings, to which this feature adds.</param>
-internal sealed class OptionsFeature(NodeState node, ClusterOptions options, string section, List<string> warnings)
-    : NodeFeature
+internal sealed class OptionsFeature(NodeState node, ClusterOptions options, string section) : NodeFeature
 {
     public ClusterOptions Options { get; } = options;
-
-    /// <summary>
-    /// The configured keys that only the classic engine (the one before Akka.NET) read, and that have no effect in the
-    /// current engine.
-    /// </summary>
-    public ImmutableArray<string> Ignored { get; init; } = [];
 
     /// <summary>The entries that were read from other products' configuration files (<c>Cluster:Import</c>).</summary>
     public IReadOnlyList<ImportedKey> Imported { get; init; } = [];
 
     public override void Configure(NodeContext context)
     {
-        foreach (var key in Ignored)
-            context.Log.ClassicSettingIgnored(key);
         foreach (var key in Imported.DistinctBy(key => (key.Key, key.Why)))
             context.Log.SettingImported(
                 OneLine.Sanitize(key.Key),
@@ -43,7 +32,8 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
             );
         if (context.Services.GetService<IConfiguration>() is not { } configuration)
             return;
-        warnings.AddRange(MisspelledKeys.Warnings(configuration, section, Options));
+        if (string.Join('\n', MisspelledKeys.Find(configuration, section, Options)) is { Length: > 0 } errors)
+            throw new ClusterStartException(errors);
         if (
             Options.Node is not { Clients: "", DisableLan: false }
             || context.Services.GetService<IClientTransport>() is null

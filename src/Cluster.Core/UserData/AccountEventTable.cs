@@ -38,7 +38,7 @@ internal sealed class AccountEventTable(NodeState node)
     public Task AddAsync(string kind, IEnumerable<string> users, TimeSpan keep, string session = "") =>
         WriteAsync(
             $"""
-            INSERT INTO {_table}
+            INSERT INTO {_table}(kind, user_name, session, at, keep_until)
             SELECT @kind, id, @session, {_sql.NowMs}, {_sql.NowMs} + @keep
             FROM {_sql.Rows("users", "id")} users WHERE true
             ON CONFLICT(kind, user_name, session) DO UPDATE SET at = excluded.at, keep_until = excluded.keep_until

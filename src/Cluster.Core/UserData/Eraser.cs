@@ -3,12 +3,12 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
-using ActorCluster.Legacy;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using ActorCluster.Users;
 
 namespace ActorCluster.UserData;
@@ -31,7 +31,13 @@ internal sealed class Eraser(
 )
 {
     private const int RowsPerCommit = 200;
+    private const int LogAttempts = 5;
+    private const string LogRemains =
+        "SQLite's write-ahead log may still hold the data, because a reader, such as a backup, was using it. "
+        + "Once that has ended, run: PRAGMA wal_checkpoint(TRUNCATE)";
+
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_logPause = TimeSpan.FromSeconds(2);
 
     private readonly string _user = erasure.User;
     private readonly StoreAddress _store = journal.Store;
@@ -97,7 +103,7 @@ internal sealed class Eraser(
         remains.Add(keptEntities);
         if (rows.Damaged > 0)
             remains.Add($"Damaged rows of the journal that name the user were left as they are: {rows.Damaged}.");
-        remains.Add(await connection.ReadAsync(db => ClassicTables.AdviceAsync(db, _store)).ConfigureAwait(false));
+        remains.Add(await connection.ReadAsync(db => TakenOverTables.AdviceAsync(db, _store)).ConfigureAwait(false));
         return string.Join(" | ", remains.Where(text => text.Length > 0));
 
         async Task DeleteOpenAsync()
@@ -109,8 +115,7 @@ internal sealed class Eraser(
 
     /// <summary>
     /// Runs the second phase, which removes the user id's memberships and rights in all rooms, and records the erasure
-    /// as done. All cluster members must run a release that knows <see cref="EraseCommand"/>, which they announce with
-    /// <see cref="EraseCodec.Capability"/>.
+    /// as done.
     /// </summary>
     /// <param name="remains">The result of <see cref="EraseContentAsync"/>, which is stored with the erasure.</param>
     /// <param name="stop">Stops the work.</param>
@@ -130,30 +135,43 @@ internal sealed class Eraser(
             NotifyChoices.Name,
             NotifyCommands.Name,
         ];
-        await WriteAsync([.. tables.Select(DeleteUserRows), .. _table.MarkDone(erasure, remains)], stop)
-            .ConfigureAwait(false);
+        await WriteAsync([.. tables.Select(DeleteUserRows)], stop).ConfigureAwait(false);
+        if (!await TryEmptyLogAsync(stop).ConfigureAwait(false))
+            remains = remains.Length == 0 ? LogRemains : $"{remains} | {LogRemains}";
+        await WriteAsync([.. _table.MarkDone(erasure, remains)], stop).ConfigureAwait(false);
     }
 
     /// <summary>
-    /// Runs the second phase for an erasure that release 0.2.1 recorded as done. That release removed a user's content,
-    /// but not their rights. The id may meanwhile belong to a new user, who keeps the rights that were granted after
-    /// the last journal position that the erasure read.
+    /// Runs the second phase for an erasure that was recorded as done without it; see <see cref="RemainingRights"/>.
     /// </summary>
-    public async Task RemoveRightsOfLegacyErasureAsync(CancellationToken stop)
+    public async Task RemoveRemainingRightsAsync(CancellationToken stop)
     {
         await caches.DropAsync(_user, stop).ConfigureAwait(false);
         if (await new PresenceStore(_store).FindAsync(_user).ConfigureAwait(false) is [])
             await ErasePresenceAsync().ConfigureAwait(false);
+        var remaining = new RemainingRights(_store, _reader, _user);
         await InEachRoomAsync(
                 async room =>
                 {
-                    if (await Traces.EraseCommandAsOfAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
+                    if (await remaining.CommandForAsync(room, erasure.Position).ConfigureAwait(false) is { } command)
                         await _rooms.TrySendAsync(room, command, stop).ConfigureAwait(false);
                 },
                 stop
             )
             .ConfigureAwait(false);
         await WriteAsync([_table.MarkRightsRemoved(erasure)], stop).ConfigureAwait(false);
+    }
+
+    private async Task<bool> TryEmptyLogAsync(CancellationToken stop)
+    {
+        for (var attempt = 1; !await _store.Engine.TryEmptyLogAsync(_store).ConfigureAwait(false); attempt++)
+        {
+            if (attempt == LogAttempts)
+                return false;
+            await Task.Delay(s_logPause, stop).ConfigureAwait(false);
+        }
+
+        return true;
     }
 
     /// <summary>
@@ -253,6 +271,7 @@ internal sealed class Eraser(
                     journal.Drafts.Forget(_user),
                     new StuckEventTable(_store).ForgetCauses,
                     DeleteUserRows(RoomSchema.DisplayNames),
+                    DeleteUserRows(ClaimTable.Name),
                     DeleteUserRows(PushTables.Devices),
                     DeleteUserRows(PushTables.Waiting),
                     .. ReportTables.Forget(_store, _user),

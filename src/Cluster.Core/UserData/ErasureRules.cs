@@ -1,5 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.UserData;
@@ -76,22 +75,6 @@ internal static class ErasureRules
         row.Stored.Event is not ErasedEvent
         && row.Stored.Event.User == user
         && (row.Position > erasedUpTo || Redact(row.Stored, user) is not null);
-
-    /// <summary>Returns the rights that an event after an erasure gave to the next user with the same id.</summary>
-    public static GainedRights GainsBy(RoomEvent roomEvent, RoomKind kind, string user) =>
-        roomEvent switch
-        {
-            SaidEvent or CreatedEvent when kind == RoomKind.Direct => GainedRights.Membership,
-            CreatedEvent or ConferenceEvent.Scheduled when roomEvent.User == user => GainedRights.Membership
-                | GainedRights.Host,
-            JoinedEvent or ConferenceEvent.Waits when roomEvent.User == user => GainedRights.Membership,
-            BlockedEvent { IsOff: false } when roomEvent.User == user => GainedRights.Block,
-            _ when UserRows.TargetOf(roomEvent) != user => GainedRights.None,
-            ManagedEvent { Act: RoomAct.Invite }
-            or ConferenceEvent.Did { Act: ConferenceAct.Invite or ConferenceAct.Admit } => GainedRights.Invitation,
-            ConferenceEvent.Did { Act: ConferenceAct.Host } => GainedRights.Host,
-            _ => GainedRights.None,
-        };
 
     /// <summary>
     /// Replaces the event. The command's fingerprint is cleared too, because a short text can be guessed from it.

@@ -7,7 +7,7 @@ namespace ActorCluster.UserData;
 
 /// <summary>Stores one row for each user whose erasure was requested, with its progress.</summary>
 /// <remarks>
-/// Release 0.2.1 sets <c>done</c> after removing a user's content, without removing the id's rights. A second table,
+/// A row may be <c>done</c> although the id has <see cref="Upgrades.RemainingRights"/>. A second table,
 /// <see cref="Completions"/>, therefore records whether the rights have been removed too, and up to which journal
 /// position the id's events belong to an erased user. In both tables, <c>at</c> is the time of the request.
 /// </remarks>
@@ -63,12 +63,17 @@ internal sealed class ErasureTable(StoreAddress store)
                 ("user", user)
             ),
             new(
-                $"INSERT INTO {_table} VALUES(@user, {store.Sql.NowMs}, 0, 0, 0, '') ON CONFLICT DO NOTHING",
+                $"""
+                INSERT INTO {_table}(user_name, at, position, messages, done, remains)
+                VALUES(@user, {store.Sql.NowMs}, 0, 0, 0, '')
+                ON CONFLICT DO NOTHING
+                """,
                 ("user", user)
             ),
             new(
                 $"""
-                INSERT INTO {_completions} SELECT user_name, at, 0, 0 FROM {_table} WHERE user_name = @user
+                INSERT INTO {_completions}(user_name, at, position, complete)
+                SELECT user_name, at, 0, 0 FROM {_table} WHERE user_name = @user
                 ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, complete = 0
                 """,
                 ("user", user)
@@ -141,7 +146,7 @@ internal sealed class ErasureTable(StoreAddress store)
     public StoreStatement MarkErasedElsewhere(string user, long at) =>
         new(
             $"""
-            INSERT INTO {_completions} VALUES(@user, @at, {_lastPosition}, 1)
+            INSERT INTO {_completions}(user_name, at, position, complete) VALUES(@user, @at, {_lastPosition}, 1)
             ON CONFLICT (user_name) DO UPDATE SET position = excluded.position
             """,
             ("user", user),
@@ -152,7 +157,7 @@ internal sealed class ErasureTable(StoreAddress store)
     public StoreStatement MarkRightsRemoved(UserErasure erasure) =>
         new(
             $"""
-            INSERT INTO {_completions}
+            INSERT INTO {_completions}(user_name, at, position, complete)
             SELECT user_name, at, position, 1 FROM {_table} WHERE user_name = @user AND at = @at
             ON CONFLICT (user_name) DO UPDATE SET at = excluded.at, position = excluded.position, complete = 1
             """,
@@ -164,8 +169,8 @@ internal sealed class ErasureTable(StoreAddress store)
 
     private static UserErasure ReadErasure(DbDataReader row)
     {
-        // A request that release 0.2.1 both accepted and finished has no completion row. It was already reported as
-        // done, and stays so while the id's rights are removed in the background.
+        // A finished request without a completion row was already reported as done. It stays so
+        // while the id's rights are removed in the background.
         var isDone = row.GetInt32(4) == 1 && (row.IsDBNull(6) || row.GetInt32(6) == 1);
         return new UserErasure(row.GetString(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)))
         {

@@ -84,7 +84,7 @@ public sealed record UserErasure(string User, DateTimeOffset RequestedAt)
 
     /// <summary>
     /// Once the erasure is complete, describes where the user's data may remain and how to remove it, such as in the
-    /// tables of the classic engine. Otherwise it is empty.
+    /// tables that an upgrade has left. Otherwise it is empty.
     /// </summary>
     public string Remains { get; init; } = "";
 
@@ -92,8 +92,8 @@ public sealed record UserErasure(string User, DateTimeOffset RequestedAt)
     internal long Position { get; init; }
 
     /// <summary>
-    /// Whether a node has recorded the request as done. If that node ran release 0.2.1, it has removed only the user's
-    /// content, and the id still has its rights.
+    /// Whether a node has recorded the request as done. After an upgrade, that may mean that only the user's
+    /// content is removed, and that the id still has its rights.
     /// </summary>
     internal bool IsContentErased { get; init; }
 }

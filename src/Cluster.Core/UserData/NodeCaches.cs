@@ -2,7 +2,6 @@ using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Akka.Actor;
 
@@ -22,8 +21,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         system.ActorOf(Props.Create(() => new CacheDropActor(host)), ActorName);
 
     /// <summary>
-    /// Sends the request to all members, and waits for their replies. Members of an older release are skipped; their
-    /// update restarts them, which clears their caches.
+    /// Sends the request to all members, and waits for their replies.
     /// </summary>
     /// <exception cref="CallFailedException">A member has not replied.</exception>
     /// <exception cref="StoreUnavailableException">The database is unavailable.</exception>
@@ -32,7 +30,7 @@ internal sealed class NodeCaches(NodeState node, ActorSystem system)
         // Read the membership table instead of using the last heartbeat's snapshot, because a node that has joined
         // since may already have cached the user's data.
         var snapshot = await node.Membership!.Table.ReadAsync().WaitAsync(stop).ConfigureAwait(false);
-        var members = snapshot.Members.Where(member => node.IsParticipant(member) && member.Has(EraseCodec.Capability));
+        var members = snapshot.Members.Where(node.IsParticipant);
         await Task.WhenAll(members.Select(member => AskAsync(member, user, stop))).ConfigureAwait(false);
 
         // The feed caches rows for a moment and is not notified, so wait until they have expired.

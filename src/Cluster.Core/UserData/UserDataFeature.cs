@@ -1,7 +1,6 @@
 using System.Runtime.ExceptionServices;
 using ActorCluster.Background;
 using ActorCluster.Commands;
-using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
@@ -18,7 +17,7 @@ namespace ActorCluster.UserData;
 /// </summary>
 /// <remarks>
 /// An erasure has two phases. The first removes the user's content. The second removes the user id's memberships and
-/// rights, and needs a command that older releases do not know, so it waits for the end of a rolling update.
+/// rights.
 /// </remarks>
 internal sealed class UserDataFeature(
     NodeState node,
@@ -37,6 +36,7 @@ internal sealed class UserDataFeature(
         new("user-spans", 1, UserSpans.Statements),
         new("push", 1, PushTables.Statements),
         new("reports", 1, ReportTables.Statements),
+        new("claims", 1, ClaimTable.Statements),
     ];
 
     /// <summary>The capability of nodes that host at least one kind of room.</summary>
@@ -58,16 +58,7 @@ internal sealed class UserDataFeature(
         TimeSpan.FromSeconds(10)
     );
 
-    /// <summary>
-    /// The erasures whose first phase this node has completed, and that wait for the end of a rolling update.
-    /// </summary>
-    private readonly HashSet<(string User, DateTimeOffset At)> _waiting = [];
-    private volatile string? _waitingWarning;
-
     public override IReadOnlyList<Migration> Migrations => Tables;
-
-    public override IEnumerable<Finding?> Warnings =>
-        _waitingWarning is { } warning && RunsErasuresHere() ? [Finding.Warning(Codes.ErasureWaits, warning)] : [];
 
     public override void Configure(NodeContext context)
     {
@@ -123,19 +114,15 @@ internal sealed class UserDataFeature(
         var incomplete = await node
             .AdminConnection.ReadAsync(new ErasureTable(node.Store).ReadIncompleteAsync)
             .ConfigureAwait(false);
-        var outdatedNode = node.MemberWithout(EraseCodec.Capability);
-        if (outdatedNode is null)
-            _waiting.Clear();
         ExceptionDispatchInfo? failure = null;
         foreach (var erasure in incomplete)
         {
             try
             {
-                await EraseAsync(erasure, context, allNodesSupportSecondPhase: outdatedNode is null, stop)
-                    .ConfigureAwait(false);
+                await EraseAsync(erasure, context, stop).ConfigureAwait(false);
 
-                // An incomplete erasure whose content is already erased was left by release 0.2.1, which did not remove
-                // rights. Finish only one of those in each step, so that a backlog of them does not delay new requests.
+                // An upgrade may bring many erasures whose rights remain. Finish only one of those in each step, so
+                // that they do not delay new requests.
                 if (erasure.IsContentErased)
                     break;
             }
@@ -145,23 +132,12 @@ internal sealed class UserDataFeature(
             }
         }
 
-        _waitingWarning =
-            outdatedNode is null || incomplete.Count == 0
-                ? null
-                : $"A user's erasure is delayed: node {outdatedNode} runs an older release. "
-                    + "It will be completed once all nodes are upgraded.";
         failure?.Throw();
         return NextStep.AfterPeriod;
     }
 
-    private async Task EraseAsync(
-        UserErasure erasure,
-        NodeContext context,
-        bool allNodesSupportSecondPhase,
-        CancellationToken stop
-    )
+    private async Task EraseAsync(UserErasure erasure, NodeContext context, CancellationToken stop)
     {
-        var key = (erasure.User, erasure.RequestedAt);
         var eraser = new Eraser(
             erasure,
             host,
@@ -172,16 +148,11 @@ internal sealed class UserDataFeature(
         );
         if (erasure.IsContentErased)
         {
-            if (allNodesSupportSecondPhase)
-                await eraser.RemoveRightsOfLegacyErasureAsync(stop).ConfigureAwait(false);
+            await eraser.RemoveRemainingRightsAsync(stop).ConfigureAwait(false);
+            return;
         }
-        else if (!_waiting.Contains(key))
-        {
-            var notErased = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
-            if (allNodesSupportSecondPhase)
-                await eraser.RemoveRightsAsync(notErased, stop).ConfigureAwait(false);
-            else
-                _waiting.Add(key);
-        }
+
+        var notErased = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
+        await eraser.RemoveRightsAsync(notErased, stop).ConfigureAwait(false);
     }
 }

@@ -5,7 +5,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.UserData;
 
 /// <summary>
-/// Tails the journal and fills <see cref="UserSpans"/>, also from the events of earlier releases. Calls must not
+/// Tails the journal and fills <see cref="UserSpans"/>. Calls must not
 /// overlap. Two writers on one database are safe, and only waste work.
 /// </summary>
 internal sealed class UserSpanWriter : IJournalFollower

@@ -56,7 +56,11 @@ internal sealed class UserSpans(StoreAddress store, StoreReader reader)
             .Select(one => (one.Span, Key: one.User is null ? (Bucket: Anybody, Hash: []) : KeyOf(one.User)))
             .GroupBy(one => (one.Key.Bucket, one.Span), one => one.Key.Hash)
             .Select(row => new StoreStatement(
-                $"INSERT INTO {Table} VALUES(@bucket, @span, @batch, @users) ON CONFLICT DO NOTHING",
+                $"""
+                INSERT INTO {Table}(bucket, span, batch, users)
+                VALUES(@bucket, @span, @batch, @users)
+                ON CONFLICT DO NOTHING
+                """,
                 ("bucket", row.Key.Bucket),
                 ("span", row.Key.Span),
                 ("batch", batch),

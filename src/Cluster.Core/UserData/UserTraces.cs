@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Text;
-using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Files;
 using ActorCluster.Persistence;
@@ -32,6 +31,7 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
             RoomSchema.Blocks,
             PresenceStore.Table,
             PushTables.Devices,
+            ClaimTable.Name,
             FileTables.FilesName,
             ErasureTable.Requests,
             ErasureTable.Completions,
@@ -93,59 +93,6 @@ internal sealed class UserTraces(StoreAddress store, StoreReader reader, string 
             yield return ids.ConvertAll(RoomJournal.RoomOf);
             after = ids[^1];
         }
-    }
-
-    /// <summary>
-    /// Returns the command that removes only the rights that the id had in a room at a given journal position.
-    /// </summary>
-    /// <returns>
-    /// Null if the room was created later, or if its events up to that position have expired, so that the rights at
-    /// that time cannot be determined.
-    /// </returns>
-    public async Task<EraseCommand?> EraseCommandAsOfAsync(string room, long position)
-    {
-        var id = RoomJournal.IdOf(room);
-
-        // The "+ 0" keeps the database from choosing the index on "ordering".
-        var last = new StoreStatement(
-            $"""
-            SELECT coalesce(max(sequence_number), 0) FROM {_journal}
-            WHERE persistence_id = @id AND ordering + 0 <= @position
-            """,
-            ("id", id),
-            ("position", position)
-        );
-        if (await reader.ReadAsync(last, row => row.GetInt64(0)).ConfigureAwait(false) is not [> 0 and var upTo])
-            return null;
-
-        var kind = RoomKey.KindOf(room);
-        var onlyRelevant =
-            kind == RoomKind.Direct
-                ? ""
-                : $"AND manifest <> '{RoomWire.Message}' AND {store.Sql.HasBytes("message", "user")}";
-        var later = new StoreStatement(
-            $"""
-            SELECT manifest, message FROM {_journal} WHERE persistence_id = @id AND sequence_number > @upTo
-            {onlyRelevant}
-            """,
-            ("id", id),
-            ("upTo", upTo),
-            ("user", Encoding.UTF8.GetBytes(user))
-        );
-        return await reader
-            .RunAsync(later, async rows =>
-            {
-                var kept = GainedRights.None;
-                while (await rows.ReadAsync().ConfigureAwait(false))
-                {
-                    var stored = EventRow.At(rows, 0).DecodeUnlessDamaged();
-                    if (stored is not null)
-                        kept |= ErasureRules.GainsBy(stored.Event, kind, user);
-                }
-
-                return new EraseCommand(user) { UpTo = upTo, Kept = kept };
-            })
-            .ConfigureAwait(false);
     }
 
     /// <summary>

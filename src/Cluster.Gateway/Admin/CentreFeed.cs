@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net.ServerSentEvents;
 using ActorCluster.Admin;
 using Microsoft.AspNetCore.Http;
 
@@ -11,6 +12,7 @@ namespace ActorCluster.Gateway.Centre;
 internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stopping)
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_reconnectAfter = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
     /// The time after which a stream is closed. The page then reconnects, which checks its authorization again.
@@ -32,11 +34,12 @@ internal sealed class CentreFeed(Func<IOperator> cluster, CancellationToken stop
             for (var lastSent = ""; ; await Task.Delay(s_interval, ended.Token).ConfigureAwait(false))
             {
                 var overview = await GetOverviewAsync().WaitAsync(ended.Token).ConfigureAwait(false);
-                await context
-                    .Response.WriteAsync(
-                        $"retry: 500\ndata: {(overview == lastSent ? "null" : overview)}\n\n",
-                        ended.Token
-                    )
+                SseItem<string>[] next =
+                [
+                    new(overview == lastSent ? "null" : overview) { ReconnectionInterval = s_reconnectAfter },
+                ];
+                await SseFormatter
+                    .WriteAsync(next.ToAsyncEnumerable(), context.Response.Body, ended.Token)
                     .ConfigureAwait(false);
                 await context.Response.Body.FlushAsync(ended.Token).ConfigureAwait(false);
                 lastSent = overview;

@@ -28,6 +28,8 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
     private BufferShare? Buffers { get; init; }
 
     /// <summary>The monotonic time. Only differences between two values are meaningful.</summary>
+    protected override bool WantsReceipts => Receipts is not null;
+
     private static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
     /// <summary>
@@ -146,11 +148,9 @@ internal sealed class EventSubscription(Subscriber subscriber, string key, strin
 
     public override void RoomChanged(RoomFanout fanout) => Wake();
 
-    public override void OnReceipt(RoomReceipt receipt)
+    protected override void Send(RoomReceipt receipt)
     {
-        if (Receipts is null || receipt.User == User)
-            return;
-        Receipts.AddOrUpdate(receipt.User, receipt.Read, (_, unsent) => Math.Max(unsent, receipt.Read));
+        Receipts!.AddOrUpdate(receipt.User, receipt.Read, (_, unsent) => Math.Max(unsent, receipt.Read));
         Wake();
     }
 

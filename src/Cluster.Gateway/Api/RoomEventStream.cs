@@ -1,4 +1,5 @@
-using System.Text;
+using System.Buffers;
+using System.Net.ServerSentEvents;
 using ActorCluster.Entities;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -22,6 +23,10 @@ internal sealed class RoomEventStream(
     CancellationToken stop
 )
 {
+    // These two are no events, and SseFormatter writes only those.
+    private const string Opening = "retry: 1000\n\n";
+    private const string Ping = ": ping\n\n";
+
     private readonly HttpResponse _response = call.Context.Response;
 
     public static async Task ServeAsync(ApiCall call)
@@ -83,13 +88,9 @@ internal sealed class RoomEventStream(
         call.Gateway.Host.Presence.Connected(call.Caller.User);
         try
         {
-            await SendAsync("retry: 1000\n\n").ConfigureAwait(false);
+            await SendAsync(cancel => _response.WriteAsync(Opening, cancel)).ConfigureAwait(false);
             for (; await PingUntilAsync(next).ConfigureAwait(false); next = events.MoveNextAsync().AsTask())
-            {
-                var current = events.Current;
-                var data = Encoding.UTF8.GetString(current.Json);
-                await SendAsync($"event: {current.Name}\nid: {current.Cursor}\ndata: {data}\n\n").ConfigureAwait(false);
-            }
+                await SendAsync(cancel => WriteAsync(events.Current, cancel)).ConfigureAwait(false);
         }
         finally
         {
@@ -119,17 +120,25 @@ internal sealed class RoomEventStream(
             );
             if (next.IsCompleted)
                 return await next.ConfigureAwait(false);
-            await SendAsync(": ping\n\n").ConfigureAwait(false);
+            await SendAsync(cancel => _response.WriteAsync(Ping, cancel)).ConfigureAwait(false);
         }
     }
 
-    private async Task SendAsync(string text)
+    private Task WriteAsync(StreamEvent next, CancellationToken cancel) =>
+        SseFormatter.WriteAsync(
+            new[] { new SseItem<StreamEvent>(next, next.Name) { EventId = next.Cursor } }.ToAsyncEnumerable(),
+            _response.Body,
+            static (item, bytes) => bytes.Write(item.Data.Json),
+            cancel
+        );
+
+    private async Task SendAsync(Func<CancellationToken, Task> write)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
         timeout.CancelAfter(GatewayLimits.SendTimeout);
         try
         {
-            await _response.WriteAsync(text, timeout.Token).ConfigureAwait(false);
+            await write(timeout.Token).ConfigureAwait(false);
             await _response.Body.FlushAsync(timeout.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException cause)

@@ -46,7 +46,7 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
             throw new ApiProblem("NoUser", credentials.Error);
         if (credentials.ExpiresAt <= gateway.UtcNow)
             throw new ApiProblem("Expired", "The sign-in has expired; get a new token.");
-        await gateway.DisplayNames.StoreAsync(credentials).ConfigureAwait(false);
+        await gateway.StoreSignInAsync(credentials).ConfigureAwait(false);
         return credentials;
     }
 

@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
+using ActorCluster.Feed;
 using ActorCluster.Hosting;
+using ActorCluster.Upgrades;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -26,6 +28,9 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, SdkCacheFilter>());
         PathBaseCookies.AddTo(services);
+        services.TryAddSingleton<IUserIdChoice, UserIdChoice>();
+        services.TryAddSingleton<NoticePolicy>();
+        services.TryAddSingleton<INoticePolicy>(provider => provider.GetRequiredService<NoticePolicy>());
         services.TryAddSingleton<ApiLimits>();
         services.TryAddSingleton<HubCommands>();
         services.TryAddEnumerable(

@@ -11,6 +11,18 @@ namespace ActorCluster.Gateway;
 /// <summary>Runs an application in a test, with <c>WebApplicationFactory</c>.</summary>
 public static class TemporaryCluster
 {
+    private static readonly string[] s_outside =
+    [
+        "Webhooks",
+        "Notify",
+        "Hooks",
+        "Checkers",
+        "Backup",
+        "Files:Store",
+        "Files:Folder",
+        "Files:S3",
+    ];
+
     /// <summary>
     /// Makes each host that is built a separate cluster: one node with a new SQLite database, data folder and secret,
     /// on a free port of the loopback. The files are deleted when the host stops. A rejected start throws
@@ -20,8 +32,8 @@ public static class TemporaryCluster
     /// <param name="section">The path of the section that the application passes to <c>WithClusterNode</c>.</param>
     /// <remarks>
     /// These values replace the application's, from whichever source. A later <c>UseSetting</c> replaces them in turn.
-    /// <c>Cluster:PublicUrl</c> is cleared. Webhooks, notifications, hooks and backups stay as they are configured. A
-    /// node that is downed does not rejoin.
+    /// <c>Cluster:PublicUrl</c> is cleared, and so are the settings that reach outside the test: webhooks,
+    /// notifications, hooks, checkers, backups and file stores. A node that is downed does not rejoin.
     /// </remarks>
     public static IWebHostBuilder UseTemporaryCluster(this IWebHostBuilder builder, string section = "Cluster")
     {
@@ -35,10 +47,17 @@ public static class TemporaryCluster
         foreach (var (key, value) in settings)
             builder.UseSetting(key, value);
         builder.ConfigureAppConfiguration(
-            (_, configuration) =>
-                configuration.AddInMemoryCollection(
-                    settings.Keys.Select(key => KeyValuePair.Create(key, builder.GetSetting(key)))
-                )
+            (context, configuration) =>
+            {
+                var hidden = new HiddenSettings([.. s_outside.Select(key => $"{section}:{key}")]);
+                var ofTest = context
+                    .Configuration.AsEnumerable()
+                    .Select(setting => setting.Key)
+                    .Where(key => hidden.Hides(key) && builder.GetSetting(key) is not null)
+                    .Concat(settings.Keys)
+                    .ToDictionary(key => key, builder.GetSetting);
+                configuration.Add(hidden).AddInMemoryCollection(ofTest);
+            }
         );
 
         return builder.ConfigureServices(services =>

@@ -1,4 +1,3 @@
-using System.Buffers;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Files;
@@ -96,60 +95,52 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
         RunLimitedAsync(context, _downloads, user, async cancellation =>
         {
             var response = context.Response;
-            var tag = $"\"{file.Id}\"";
-            var headers = context.Request.Headers;
-            if (FileCondition.StatusOf(headers, tag) is { } status)
-            {
-                if (status != StatusCodes.Status304NotModified)
-                    return new FileRejection(status, "PreconditionFailed", "The file's ETag does not match If-Match.");
-                response.StatusCode = status;
-                response.Headers.ETag = tag;
-                return null;
-            }
-
-            var isHead = HttpMethods.IsHead(context.Request.Method); // Range is defined only for GET.
-            if (
-                FileRange.FromHeaders(isHead ? null : (string?)headers.Range, headers.IfRange, tag, file.Bytes)
-                is not { } range
-            )
-            {
-                response.Headers.ContentRange = $"bytes */{file.Bytes}";
-                return new FileRejection(
-                    416,
-                    "BadRange",
-                    $"The range lies outside the file, which has {file.Bytes} bytes."
-                );
-            }
-
+            using var abort = cancellation.Token.Register(context.Abort);
+            await using var content = new RequestedContent(files, file, response, cancellation.Token);
             try
             {
                 // A HEAD request also reads one byte, so that it reports a missing or unreadable file.
-                var length = isHead ? 1 : range.Length;
-                await using var content = await files
-                    .OpenAsync(file.Id, range.Offset, length, cancellation.Token)
+                var isHead = HttpMethods.IsHead(context.Request.Method);
+                if (isHead)
+                    await content.ReadExactlyAsync(new byte[1], cancellation.Token).ConfigureAwait(false);
+                SetFileHeaders(response, file);
+                var unit = context.Request.GetTypedHeaders().Range?.Unit ?? "bytes";
+                var isRanged = !isHead && unit.Equals("bytes", StringComparison.OrdinalIgnoreCase);
+                await Results
+                    .Stream(content, file.Type, entityTag: new($"\"{file.Id}\""), enableRangeProcessing: isRanged)
+                    .ExecuteAsync(context)
                     .ConfigureAwait(false);
-                if (content is null)
-                    return NoSuchFile;
-
-                // Read one byte before sending the headers, while a failure can still set the status code.
-                var first = new byte[1];
-                await content.ReadExactlyAsync(first, cancellation.Token).ConfigureAwait(false);
-                SetFileHeaders(response, file, range, tag);
-                if (!isHead)
-                    await SendAsync(first, content, range.Length - 1, response, cancellation.Token)
-                        .ConfigureAwait(false);
+                return response.StatusCode switch
+                {
+                    412 => Instead(
+                        response,
+                        new(412, "PreconditionFailed", "The file's ETag does not match If-Match.")
+                    ),
+                    416 => Instead(
+                        response,
+                        new(416, "BadRange", $"The range lies outside the file, which has {file.Bytes} bytes.")
+                    ),
+                    _ => null,
+                };
             }
             catch (DownloadException cause) when (!response.HasStarted)
             {
                 // An inner exception means that the file store has failed. Without one, the stored content is damaged.
-                return cause.InnerException is null ? s_damaged : s_unreadable;
+                return Instead(response, cause.InnerException is null ? s_damaged : s_unreadable);
+            }
+            catch (FileNotFoundException) when (!response.HasStarted)
+            {
+                return Instead(response, NoSuchFile);
+            }
+            catch (CallFailedException cause) when (!response.HasStarted)
+            {
+                return Instead(response, FileRejection.From(cause));
             }
             catch (Exception cause) when (cause is OperationCanceledException or IOException)
             {
                 context.Abort(); // Otherwise a truncated file could look complete to the client.
+                return null;
             }
-
-            return null;
         });
 
     /// <summary>Sets the headers that stop a browser from executing a file's content.</summary>
@@ -159,40 +150,23 @@ internal sealed class FileTransfers(IRoomFiles files, TimeProvider time) : IDisp
         headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
     }
 
-    /// <summary>Copies the content to the response, reading directly into the response's buffers.</summary>
-    private static async Task SendAsync(
-        byte[] first,
-        Stream content,
-        long remaining,
-        HttpResponse response,
-        CancellationToken cancel
-    )
+    /// <summary>Removes the headers that describe the file from a response that is a rejection instead.</summary>
+    private static FileRejection Instead(HttpResponse response, FileRejection rejection)
     {
-        await response.StartAsync(cancel).ConfigureAwait(false);
-        response.BodyWriter.Write(first);
-        while (!(await response.BodyWriter.FlushAsync(cancel).ConfigureAwait(false)).IsCompleted && remaining > 0)
-        {
-            var buffer = response.BodyWriter.GetMemory((int)Math.Min(remaining, ForwardStream.PieceBytes));
-            var read = await content.ReadAsync(buffer, cancel).ConfigureAwait(false);
-            response.BodyWriter.Advance(read);
-            remaining -= read;
-        }
+        response.ContentLength = null;
+        response.Headers.ContentDisposition = response.Headers.ETag = default;
+        if (rejection.Status != StatusCodes.Status416RangeNotSatisfiable)
+            response.Headers.ContentRange = default;
+        return rejection;
     }
 
-    private static void SetFileHeaders(HttpResponse response, RoomFile file, FileRange range, string tag)
+    private static void SetFileHeaders(HttpResponse response, RoomFile file)
     {
         var disposition = new ContentDispositionHeaderValue(FileType.IsPicture(file.Type) ? "inline" : "attachment");
         disposition.SetHttpFileName(file.Name);
         SetSecurityHeaders(response.Headers);
         response.Headers.ContentDisposition = disposition.ToString();
         response.Headers.AcceptRanges = "bytes";
-        response.Headers.ETag = tag;
-        response.ContentType = file.Type;
-        response.ContentLength = range.Length;
-        if (!range.IsRequested)
-            return;
-        response.StatusCode = StatusCodes.Status206PartialContent;
-        response.Headers.ContentRange = $"bytes {range.Offset}-{range.Offset + range.Length - 1}/{file.Bytes}";
     }
 
     private static FileRejection TooLarge(FileUpload upload) =>

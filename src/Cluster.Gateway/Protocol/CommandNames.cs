@@ -115,8 +115,8 @@ internal static class CommandNames
     public const string StopMessage = "stopMessage";
 
     /// <summary>
-    /// Pins a message. Allowed for moderators, owners and both users of a direct conversation. A room keeps its 50
-    /// newest pins.
+    /// Pins a message. Allowed for moderators, owners and both users of a direct conversation. A room can have
+    /// 50 pins.
     /// </summary>
     /// <value>A chat room, and the <c>seq</c> of the message.</value>
     /// <returns><c>seq</c> of the change, or 0 if nothing changed.</returns>
@@ -270,7 +270,8 @@ internal static class CommandNames
     public const string Notify = "notify";
 
     /// <summary>
-    /// Unordered. Reports a message or another member to the moderators. A repeat returns the open report.
+    /// Unordered. Reports a message or another member to the moderators. Repeating an open report with the same reason
+    /// returns its id, unless the message has been edited since.
     /// </summary>
     /// <value>
     /// A chat room, either <c>seq</c> or <c>whom</c> (a user's id), and <c>reason</c> (1 to 1,000 characters).
@@ -451,7 +452,8 @@ internal static class CommandNames
     /// </summary>
     /// <value>
     /// A conference; optional <c>starts</c> (Unix time in ms), <c>expected</c> (the expected number of participants),
-    /// <c>peopleMax</c> (1 to 1,000), <c>lobby</c>, <c>webinar</c> and <c>media</c> (the kinds allowed).
+    /// <c>peopleMax</c> (1 to 1,000), <c>lobby</c> (true by default), <c>webinar</c> and <c>media</c> (the kinds
+    /// allowed).
     /// </value>
     /// <returns><c>seq</c>.</returns>
     public const string Schedule = "schedule";

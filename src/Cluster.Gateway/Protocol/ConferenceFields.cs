@@ -44,7 +44,10 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
             || !TryReadNumber(root, "peopleMax", Conference.ParticipantsMax, out var peopleMax)
         )
             return null;
-        if (!TryReadFlag(root, "lobby", out var hasLobby) || !TryReadFlag(root, "webinar", out var isWebinar))
+        if (
+            !TryReadFlag(root, "lobby", true, out var hasLobby)
+            || !TryReadFlag(root, "webinar", false, out var isWebinar)
+        )
             return null;
         if (starts < -1 || starts > DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())
             return null;
@@ -61,10 +64,10 @@ internal sealed record ConferenceFields(ConferencePlan? Plan, ConferenceAct Act,
         return error.Length > 0 ? null : new ConferenceFields(plan, default, "", media);
     }
 
-    private static bool TryReadFlag(JsonElement root, string name, out bool isSet)
+    private static bool TryReadFlag(JsonElement root, string name, bool byDefault, out bool isSet)
     {
         var kind = root.TryGetProperty(name, out var value) ? value.ValueKind : JsonValueKind.Null;
-        isSet = kind == JsonValueKind.True;
+        isSet = kind == JsonValueKind.Null ? byDefault : kind == JsonValueKind.True;
         return kind is JsonValueKind.True or JsonValueKind.False or JsonValueKind.Null;
     }
 

@@ -58,9 +58,7 @@ internal static class ServerFrames
         int spreadMs,
         IEnumerable<ChatNode> hosts,
         TimeSpan? expiresIn = null,
-        bool takesOutboxKeys = false,
         long? fileBytesMax = null,
-        bool takesThumbnails = false,
         ChatRooms.InboxOptions? inbox = null
     ) =>
         Write(json =>
@@ -75,8 +73,7 @@ internal static class ServerFrames
             json.WriteNumber("spreadMs", spreadMs);
             WriteExpiry(json, expiresIn);
             WriteHosts(json, hosts);
-            if (takesOutboxKeys)
-                json.WriteBoolean("outboxKeys", true);
+            json.WriteBoolean("outboxKeys", true);
             if (inbox is { ReplyNotices: true })
                 json.WriteBoolean("replyNotices", true);
             if (inbox is { ClientsDeleteRooms: true })
@@ -91,7 +88,7 @@ internal static class ServerFrames
             json.WriteNumber("frameBytes", GatewayLimits.FrameBytes);
             if (fileBytesMax is { } bytes)
                 json.WriteNumber("fileBytes", bytes);
-            if (takesThumbnails)
+            if (fileBytesMax is not null)
                 json.WriteNumber("thumbnailBytes", Thumbnail.BytesMax);
             json.WriteEndObject();
         });

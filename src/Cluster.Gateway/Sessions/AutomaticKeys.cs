@@ -7,9 +7,8 @@ namespace ActorCluster.Gateway;
 /// time agree on a single key.
 /// </summary>
 /// <remarks>
-/// A node of release 0.2.1 or older reads the keys only once a day. If two nodes each created a key, such a node could
-/// miss one of them, and would reject that key's tokens until its next read. The application's own calls of
-/// <see cref="IKeyManager"/> do not pass through here.
+/// If two nodes each created a key, a third would reject the tokens of the one that it has not read yet. The
+/// application's own calls of <see cref="IKeyManager"/> do not pass through here.
 /// </remarks>
 internal sealed class AutomaticKeys(IKeyManager manager, KeyRepository repository) : IKeyManager
 {

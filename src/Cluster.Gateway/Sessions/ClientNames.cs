@@ -56,7 +56,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
                 : null,
             RoomKind.Private => ChatNames.TryNormalize(name) is { } id ? RoomKey.Private(id) : null,
             RoomKind.Conference => ChatNames.TryNormalize(name) is { } conference ? ConferenceKey.Of(conference) : null,
-            _ => host.ClassicNames.GetValueOrDefault(name) ?? ChatNames.TryNormalize(name),
+            _ => host.RenamedRooms.GetValueOrDefault(name) ?? ChatNames.TryNormalize(name),
         };
     }
 

@@ -13,14 +13,23 @@ namespace ActorCluster.Gateway;
 public sealed class ClusterGatewayOptions
 {
     /// <summary>
-    /// The claim that is the user id, 1 to 64 user-perceived characters. Rooms and messages are stored under it, so it
-    /// must never change for a user. By default it is <c>Identity.Name</c>, or <c>sub</c> for a user without a name.
+    /// As the <see cref="UserIdClaim"/>, it makes <c>Identity.Name</c> the id, or <c>sub</c> for a user without a name.
+    /// Use it only if no name is ever changed, or given to two users.
     /// </summary>
+    public const string IdentityName = "Identity.Name";
+
+    /// <summary>
+    /// The claim that is the user id, 1 to 64 user-perceived characters. Rooms and messages are stored under it, so it
+    /// must never change for a user. By default it is <c>sub</c> or <c>NameIdentifier</c>, and
+    /// <c>Identity.Name</c> only for a user who has neither.
+    /// </summary>
+    /// <remarks>On a database that got its users from 0.5.0 or earlier, a node does not start without it.</remarks>
     public string? UserIdClaim { get; set; }
 
     /// <summary>
-    /// The claim that is shown to other users; empty for none. By default it is <c>name</c>. If the user id is
-    /// <c>Identity.Name</c>, the default is none, because that id may be a pseudonym which the real name would expose.
+    /// The claim that is shown to other users; empty for none. By default it is <c>name</c>, unless that has an
+    /// <c>@</c>, as an email address does. If the user id is <c>Identity.Name</c>, the default is none, because that id
+    /// may be a pseudonym which the real name would expose.
     /// </summary>
     /// <remarks>
     /// The name is truncated to 100 Unicode code points, and stored at each sign-in. A sign-in without the claim keeps

@@ -44,10 +44,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var principal = context.User;
         var expiry = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult?.Properties?.ExpiresUtc
             ?? ExpiryOf(principal);
-        var user = options.AccountIdOf?.Invoke(principal);
-        user ??= options.UserIdClaim is { } claim
-            ? FindClaimValue(principal, claim)
-            : principal.Identity?.Name ?? FindClaimValue(principal, "sub");
+        var user = options.AccountIdOf?.Invoke(principal) ?? FindUserId(principal, options.UserIdClaim);
         if (user is null || !ChatNames.IsUser(user))
             return new(principal, expiry) { Error = DescribeMissingUser(context, options) };
         var displayNameClaim = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
@@ -55,10 +52,11 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
             displayNameClaim.Length > 0 && FindClaimValue(principal, displayNameClaim) is { } value
                 ? DisplayNames.Clean(value)
                 : "";
+        var mayBeAddress = options.DisplayNameClaim is null && displayName.Contains('@', StringComparison.Ordinal);
         return new(principal, expiry)
         {
             User = user,
-            DisplayName = displayName.Length == 0 || displayName == user ? null : displayName,
+            DisplayName = displayName.Length == 0 || displayName == user || mayBeAddress ? null : displayName,
         };
     }
 
@@ -78,9 +76,17 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     private static string DescribeMissingUser(HttpContext context, ClusterGatewayOptions options) =>
         context.User.Identity?.IsAuthenticated == true
             ? $"The sign-in has no user id of 1 to 64 characters "
-                + $"in '{options.UserIdClaim ?? "Identity.Name' or 'sub"}'; "
+                + $"in '{options.UserIdClaim ?? "sub' or 'Identity.Name"}'; "
                 + "sign in with one, or set UserIdClaim in AddClusterGateway."
             : DescribeRejection(context.Request);
+
+    private static string? FindUserId(ClaimsPrincipal principal, string? claim) =>
+        claim switch
+        {
+            null => FindClaimValue(principal, "sub") ?? principal.Identity?.Name,
+            ClusterGatewayOptions.IdentityName => principal.Identity?.Name ?? FindClaimValue(principal, "sub"),
+            _ => FindClaimValue(principal, claim),
+        };
 
     private static string? FindClaimValue(ClaimsPrincipal principal, string type)
     {

@@ -5,8 +5,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>
 /// An application rule that is checked before a room checks the user's role. Register it as a singleton or scoped
-/// service on every node. It applies to clients by every transport, but not to the application's own calls. New code
-/// derives from <see cref="RoomPolicy"/>.
+/// service on every node. It applies to clients by every transport, but not to the application's own calls.
 /// </summary>
 /// <remarks>
 /// If a call throws, or takes longer than <c>Cluster:Limits:PolicyTimeout</c>, the request has no effect and the client
@@ -25,27 +24,15 @@ namespace ActorCluster.Gateway;
 public interface IRoomPolicy
 {
     /// <summary>
-    /// Decides whether a user may create a room, join it or post in it (<see cref="RoomWish.Speak"/>). The default
-    /// <see cref="AuthorizeAsync"/> calls it for these three actions only.
-    /// </summary>
-    /// <param name="user">The signed-in user.</param>
-    /// <param name="wish">The requested action.</param>
-    /// <param name="room">The room or conference, as <c>IChatRooms</c> takes it.</param>
-    /// <returns>Null if this rule allows the action; otherwise the reason, which is shown to the user.</returns>
-    ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room);
-
-    /// <summary>
     /// Decides whether a user may perform one action. A request may involve several, such as creating and joining a
-    /// room. Later releases may add values to <see cref="RoomWish"/>. By default it asks <see cref="WhyNotAsync"/>
-    /// about creating, joining and speaking, and allows everything else.
+    /// room. Later releases may add values to <see cref="RoomWish"/>.
     /// </summary>
     /// <param name="user">The signed-in user.</param>
     /// <param name="wish">The requested action.</param>
     /// <param name="room">The room or conference, as <c>IChatRooms</c> takes it.</param>
     /// <param name="cancel">Cancelled when the time limit has passed.</param>
     /// <returns>Null if this rule allows it; otherwise the reason, which is shown to the user.</returns>
-    ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel) =>
-        wish is RoomWish.Create or RoomWish.Join or RoomWish.Speak ? WhyNotAsync(user, wish, room) : default;
+    ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel);
 
     /// <summary>
     /// Decides whether a user is a room admin, who has an owner's permissions in a room without being its owner. By
@@ -77,7 +64,7 @@ public enum RoomWish
     Speak,
 
     /// <summary>
-    /// The user gets a room's events, files, members or description, or takes part in a conference's media.
+    /// The user gets a room's events, notices, files, members or description, or takes part in a conference's media.
     /// </summary>
     Read,
 

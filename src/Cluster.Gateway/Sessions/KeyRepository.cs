@@ -92,7 +92,7 @@ internal sealed class KeyRepository(Func<StoreAddress> store, string table, Lazy
                     await using var transaction = await db.BeginAsync().ConfigureAwait(false);
                     var last = onlyAfter ?? await db.CountAsync(LastNumberQuery(tableName)).ConfigureAwait(false);
                     var added = await db.RunAsync(
-                            $"INSERT INTO {tableName} VALUES(@number, @data) ON CONFLICT DO NOTHING",
+                            $"INSERT INTO {tableName}(number, data) VALUES(@number, @data) ON CONFLICT DO NOTHING",
                             ("number", last + 1),
                             ("data", data)
                         )

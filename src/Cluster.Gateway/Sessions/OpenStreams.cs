@@ -38,8 +38,10 @@ internal sealed class OpenStreams
         }
     }
 
+    public IEnumerable<Subscriber> Subscribers => _open.Select(stream => stream.Value.Subscriber);
+
     public IEnumerable<Subscriber> SubscribersOf(string user) =>
-        _open.Select(stream => stream.Value.Subscriber).Where(subscriber => subscriber.User == user);
+        Subscribers.Where(subscriber => subscriber.User == user);
 
     /// <summary>
     /// Ends the streams whose credentials match, and returns their number. A sign-out also removes the user from the

@@ -24,9 +24,4 @@ public abstract class RoomPolicy : IRoomPolicy
     /// <inheritdoc />
     public virtual ValueTask<bool> IsAdminAsync(ClaimsPrincipal user, string? room, CancellationToken cancel) =>
         new(Authorizer.HasAdminRole(user));
-
-    /// <summary>Calls <see cref="AuthorizeAsync"/> without a time limit.</summary>
-    /// <inheritdoc cref="IRoomPolicy.WhyNotAsync" path="/*[not(self::summary)]" />
-    public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) =>
-        AuthorizeAsync(user, wish, room, CancellationToken.None);
 }

@@ -102,6 +102,8 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// </summary>
     public bool IsOutdated => _fanout is { IsOutdated: true };
 
+    protected abstract bool WantsReceipts { get; }
+
     public void Open()
     {
         if (!subscriber.Add(this, _rechecksAtStart))
@@ -185,7 +187,7 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
             _draftProgress = null;
 
         // Report the user's own move to another media server as a "placed" item, which tells a client where its media
-        // server is. Clients of older releases also understand that item, and reconnect their media after it.
+        // server is. A client reconnects its media after that item.
         return item.Event is ConferenceEvent.Assigned { IsMove: true } moved && moved.User == User
             ? item with
             {
@@ -269,7 +271,13 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     }
 
     /// <inheritdoc />
-    public abstract void OnReceipt(RoomReceipt receipt);
+    public void OnReceipt(RoomReceipt receipt)
+    {
+        if (WantsReceipts && receipt.User != User)
+            _ = SendUnlessBlockedAsync(receipt);
+    }
+
+    protected abstract void Send(RoomReceipt receipt);
 
     /// <summary>Signals the reader that there may be something to read.</summary>
     protected abstract void Wake();
@@ -279,6 +287,12 @@ internal abstract class RoomSubscription(Subscriber subscriber, string key, stri
     /// to the client.
     /// </summary>
     protected abstract void OnEnded(Rejection reason);
+
+    private async Task SendUnlessBlockedAsync(RoomReceipt receipt)
+    {
+        if (await subscriber.BlockersAsync().ConfigureAwait(false) is { } blockers && !blockers.Contains(receipt.User))
+            Send(receipt);
+    }
 
     private void End(Rejection reason)
     {

@@ -8,7 +8,7 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>The services that all room subscriptions of a node share.</summary>
-internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomFanouts Fanouts)
+internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomFanouts Fanouts, BlockerCache Blockers)
 {
     public CommandIds Ids { get; } = new();
 }
@@ -19,6 +19,8 @@ internal sealed record SubscriptionServices(CommandDispatcher Dispatcher, RoomFa
 /// </remarks>
 internal sealed class Subscriber(SubscriptionServices services, Caller caller)
 {
+    public const int ReviewEveryMs = 60_000;
+
     /// <summary>
     /// Limits concurrent policy calls. A policy may use a database, and calls that wait for its connection pool would
     /// time out.
@@ -43,7 +45,13 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// </summary>
     public int RecheckCount => _rechecks;
 
+    /// <summary>When <see cref="ReviewAsync"/> is due. It spreads the connections that open together.</summary>
+    public long ReviewAt { get; set; } = Environment.TickCount64 + Random.Shared.Next(ReviewEveryMs / 2, ReviewEveryMs);
+
     public RoomFanouts Fanouts => services.Fanouts;
+
+    /// <inheritdoc cref="BlockerCache.OfAsync" />
+    public Task<IReadOnlySet<string>?> BlockersAsync() => services.Blockers.OfAsync(User);
 
     /// <summary>
     /// Checks that the user may read a room, and returns the allowed start position that is closest to the requested
@@ -122,6 +130,34 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
             })
             .ConfigureAwait(false);
         return ended.Distinct().Count();
+    }
+
+    /// <summary>Ends the subscriptions that the policy now rejects. If it fails, they all go on.</summary>
+    public async Task ReviewAsync()
+    {
+        if (services.Dispatcher.Authorizer is not { } authorizer)
+            return;
+        RoomSubscription[] open;
+        lock (_subscriptions)
+            open = [.. _subscriptions];
+        try
+        {
+            var allowed = await authorizer
+                .AllowedRoomsAsync(Caller, RoomEffects.Read, open.Select(subscription => subscription.Key))
+                .ConfigureAwait(false);
+            foreach (var denied in open.Where(subscription => !allowed.Contains(subscription.Key)))
+            {
+                var reason = await services
+                    .Dispatcher.AuthorizeAsync(Caller, RoomEffects.Read, denied.Key)
+                    .ConfigureAwait(false);
+                if (reason is not null)
+                    await denied.RevokeAsync(reason).ConfigureAwait(false);
+            }
+        }
+        catch (CallFailedException)
+        {
+            // The authorizer has logged the policy's failure, and the next review asks again.
+        }
     }
 
     /// <summary>Switches to renewed credentials, and ends the subscriptions that the policy rejects for them.</summary>

@@ -30,8 +30,11 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     private readonly ILogger<ClusterGateway> _log;
     private readonly TimeProvider _time;
     private readonly RoomFanouts _fanouts;
+    private readonly BlockerCache _blockers;
+    private readonly DisplayNameWriter _displayNames;
     private readonly ConcurrencyLimiter _userSlots;
     private readonly string _userFullMessage;
+    private readonly NoticePolicy? _notices;
     private readonly Timer _tickTimer;
     private volatile bool _isStopped;
     private int _connections;
@@ -54,6 +57,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         meters?.ObserveCount(Metrics.ClientConnections, () => _connections);
         meters?.ObserveCount(Metrics.ClientLimit, () => node.ConnectionsMax);
         meters?.Connections = () => _connections;
+        _blockers = new BlockerCache(host.Store, log.SessionFailed);
         host.RoomsChanged += NotifyRoomListChanged;
         host.MarkedRead += NotifyReadPosition;
         _host = host;
@@ -86,17 +90,21 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
-        DisplayNames = new DisplayNameWriter(host, Dispatcher, services.GetService<IClientSessions>(), _time);
+        _displayNames = new DisplayNameWriter(host, Dispatcher, services.GetService<IClientSessions>(), _time);
+        if (Dispatcher.Authorizer is not null && services.GetService<NoticePolicy>() is { IsAsked: true } notices)
+            _notices = notices;
         host.UserErased += user =>
         {
-            DisplayNames.Forget(user);
+            _displayNames.Forget(user);
+            _notices?.Forget(user);
             foreach (var (session, _) in _sessions)
                 session.Names.NoteUserErased(user);
             ProfilesChanged(new HashSet<string> { user });
             foreach (var session in _byUser.Find(user))
                 session.EntityStreams?.EndAll(ExposedKinds.NotAllowed);
         };
-        Subscriptions = new SubscriptionServices(Dispatcher, _fanouts);
+        Subscriptions = new SubscriptionServices(Dispatcher, _fanouts, _blockers);
+        Reviews = new PolicyReviews(ReviewedConnections, log);
         Kinds = new ExposedKinds(services, log);
         _tickTimer = new Timer(
             _ => Tick(),
@@ -112,7 +120,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
     public AccessTokens AccessTokens { get; }
 
-    public DisplayNameWriter DisplayNames { get; }
+    public PolicyReviews Reviews { get; }
 
     public BufferBudget Buffers { get; }
 
@@ -253,6 +261,12 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         }
     }
 
+    /// <summary>Stores what others need of a user's sign-in: the display name, and the claims for notices.</summary>
+    public Task StoreSignInAsync(Credentials credentials) =>
+        _notices is null
+            ? _displayNames.StoreAsync(credentials)
+            : Task.WhenAll(_displayNames.StoreAsync(credentials), _notices.StoreAsync(credentials));
+
     /// <summary>Takes a slot of the user. Returns why there is none; otherwise null.</summary>
     private string? TryEnterUser(string user)
     {
@@ -263,7 +277,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
     private async Task RunSessionAsync(WebSocket socket, Handshake handshake)
     {
-        await DisplayNames.StoreAsync(handshake.Credentials).ConfigureAwait(false);
+        await StoreSignInAsync(handshake.Credentials).ConfigureAwait(false);
         var session = new GatewaySession(this, socket, handshake, _log)
         {
             CameByListenUrl = CameByListenUrl(handshake),
@@ -442,6 +456,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         var hasLostNode = NodeChanges.Observe(_host.Nodes);
         var reloadAt = now + NodeChanges.FirstReloadAfter;
         var isCheckDue = Interlocked.Increment(ref _ticks) % GatewayLimits.TicksPerCheck == 0;
+        if (isCheckDue)
+            Reviews.Tick();
         foreach (var (session, _) in _sessions)
         {
             if (hasLostNode && session.SignIn.IsWelcomed)
@@ -477,10 +493,19 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             );
     }
 
+    private IEnumerable<ReviewedConnection> ReviewedConnections() =>
+        _sessions
+            .Select(open => new ReviewedConnection(open.Key.Subscriber, open.Key.EntityStreams))
+            .Concat(Streams.Subscribers.Select(subscriber => new ReviewedConnection(subscriber)));
+
     private void NotifyRoomListChanged(string user)
     {
+        _blockers.Forget(user);
         foreach (var session in _byUser.Find(user))
+        {
             session.RoomList.OnListChanged();
+            session.Presence.OnBlocksChanged();
+        }
     }
 
     private void NotifyReadPosition(ReadPositionUpdate position)

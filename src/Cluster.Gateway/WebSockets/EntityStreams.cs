@@ -132,6 +132,22 @@ internal sealed class EntityStreams(GatewaySession session)
         return ended;
     }
 
+    /// <summary>Ends the streams that the policy now denies. If it fails, the remaining ones go on.</summary>
+    public async Task ReviewAsync()
+    {
+        List<EntitySubscription> streams;
+        lock (_lock)
+            streams = [.. _streams.Values];
+        foreach (var stream in streams)
+        {
+            var rejection = await stream.Kind.AuthorizeWatchAsync(session.Caller, stream.Entity).ConfigureAwait(false);
+            if (rejection is { RetryAfterMs: not null })
+                return;
+            if (rejection is not null)
+                End(stream, rejection);
+        }
+    }
+
     /// <summary>
     /// Returns the start position: the client's cursor, or an earlier one if the database has lost the event at that
     /// cursor.

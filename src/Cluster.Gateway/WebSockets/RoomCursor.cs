@@ -61,6 +61,9 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
     /// </summary>
     public bool HasTimedWork => HeldSince is not null || PendingDigest is not null || Transitions.Count > 0;
 
+    protected override bool WantsReceipts =>
+        session.Notifications.WantsReceipts && session.Notifications.ShowsTypingIn(Key);
+
     public override void RoomChanged(RoomFanout fanout) => _writer.SendNewItems(this, fanout);
 
     public override void Typing(string user)
@@ -69,9 +72,9 @@ internal sealed class RoomCursor(GatewaySession session, string key, string room
             _writer.Send(ServerFrames.Typing(Room, user));
     }
 
-    public override void OnReceipt(RoomReceipt receipt)
+    protected override void Send(RoomReceipt receipt)
     {
-        if (session.Notifications.WantsReceipts && ShowsActivityOf(receipt.User))
+        if (ShowsActivityOf(receipt.User))
             _writer.Send(InboxFrames.Receipt(receipt.User, receipt.Read, Room));
     }
 

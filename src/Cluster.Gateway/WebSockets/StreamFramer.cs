@@ -78,7 +78,7 @@ internal sealed class StreamFramer(GatewaySession session)
     }
 
     /// <summary>
-    /// Returns true if an item may be part of a digest. Events that were migrated from the classic engine have no
+    /// Returns true if an item may be part of a digest. Events that an upgrade has taken over have no
     /// member count, so they are never summarized. A conference's joins and leaves are not summarized either, because
     /// its clients show each participant.
     /// </summary>

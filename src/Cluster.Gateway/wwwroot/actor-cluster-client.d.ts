@@ -312,8 +312,6 @@ export class ClusterClient {
   readonly failOvers: number;
   /** Whether the client was closed or has given up. */
   readonly hasEnded: boolean;
-  /** Whether the server recognizes a repeated `say` by its `outboxKey`. */
-  readonly takesOutboxKeys: boolean;
   /** Where the stream of a room stands, for an outbox to store with a message. */
   seenIn(room: Room): { seenSeq?: number; seenAt?: number };
 
@@ -333,7 +331,7 @@ export class ClusterClient {
   join(room: Room, options?: { newest?: number }): Promise<Joined>;
   /** Like `join`, but fails with `NotInRoom` instead of making the user a member. `newest` is 0 by default. */
   subscribe(room: Room, options?: { newest?: number }): Promise<Joined>;
-  /** Ends a chat room's stream, and keeps the membership. Await the room's join first. A node before 0.5.0 rejects it. */
+  /** Ends a chat room's stream, and keeps the membership. Await the room's join first. */
   unsubscribe(room: Room): Promise<Sequenced>;
   /** A direct conversation is only hidden, and with `upTo` only if it has no message after that item. */
   leave(room: Room, options?: { upTo?: number }): Promise<Sequenced>;
@@ -359,7 +357,10 @@ export class ClusterClient {
   /** Stops a user's direct messages, invitations, mentions and notices. With the server's `BlocksHide`, it also hides their messages. */
   block(user: string, options?: { off?: boolean }): Promise<Sequenced>;
   blocked(): Promise<{ users: string[] }>;
-  /** Reports a message, or a member by their id. The reason has 1 to 1,000 characters. A repeat returns the open report. */
+  /**
+   * Reports a message, or a member by their id. The reason has 1 to 1,000 characters. Repeating an open report with the
+   * same reason returns its id, unless the message has been edited since.
+   */
   report(room: Room, report: ({ seq: number } | { whom: string }) & { reason: string }): Promise<{ report: number }>;
   /** The open reports that the user may decide, the newest first. `onRooms` tells a room's moderators of changes; an `admin` must ask. */
   reports(options?: { room?: Room; before?: number; limit?: number }):

@@ -95,7 +95,6 @@ export class ClusterClient {
   get clientId() { return this.#session.clientId; }
   get failOvers() { return this.#session.failOvers; }
   get hasEnded() { return this.#ended !== null; }
-  get takesOutboxKeys() { return this.#session.takesOutboxKeys === true; }
 
   /** Vue wraps only plain objects in its proxies, which private fields reject. */
   get [Symbol.toStringTag]() { return 'ClusterClient'; }
@@ -314,7 +313,6 @@ export class ClusterClient {
 
   async #addressOf(kind, room, fields) { return new URL((await this.#run(kind, room, fields)).url, this.#address).href; }
 
-  /** An older server rejects it, and sends the typing of all rooms. */
   #sendFocus() { if (this.#focus !== null && this.#session.isUp) this.#run('focus', this.#focus); }
 
   #run(kind, room, fields = {}, signal = null) {

@@ -12,6 +12,7 @@ export interface ConferencePlan {
   expected?: number;
   /** 1 to 1,000. */
   peopleMax?: number;
+  /** Whether users who are not invited wait until a host admits them; true by default. */
   lobby?: boolean;
   /** Only hosts and those whom they bring on stage can send. */
   webinar?: boolean;

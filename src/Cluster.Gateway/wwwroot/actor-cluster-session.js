@@ -146,7 +146,7 @@ export class ClientSession {
 
   submit(command, effects) {
     this.rooms.addCursorTo(command);
-    if (this.takesOutboxKeys) this.rooms.spareSuccessor(command);
+    if (typeof command.room === 'string') this.rooms.spareSuccessor(command);
     this.commands.submit(command, effects);
   }
 
@@ -221,7 +221,6 @@ export class ClientSession {
     this.user = frame.user ?? this.user;
     this.token = frame.token ?? this.token;
     this.expiresInMs = expiryOf(frame);
-    this.takesOutboxKeys = frame.outboxKeys === true;
     const { replyNotices, deletesRooms, takesReports, blocksHide } = frame;
     this.limits = { ...frame.limits, replyNotices, deletesRooms, takesReports, blocksHide };
     this.takeSpread(frame.spreadMs);
@@ -295,8 +294,6 @@ export class ClientSession {
       command.sent = false; // Not under this id: it goes out again under the next client id.
       this.token = null;
       this.disconnect('Another client has the token of this one.', effects);
-    } else if (command.kind === 'ping') {
-      this.accepted(frame, effects); // An older server, which does not know the command, is there as well.
     } else {
       this.commands.settle(command); // A final refusal ends the wait of those behind it as well.
       if (opensRoom(command)) this.rooms.notOpened(command.room);

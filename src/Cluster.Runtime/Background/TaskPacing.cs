@@ -29,7 +29,7 @@ internal static class TaskPacing
     /// <param name="duration">The duration of the last step.</param>
     public static TimeSpan AfterFailure(BackgroundTask task, int failures, TimeSpan duration)
     {
-        var doubled = Min(task.Period, s_firstRetry) * Math.Pow(2, Math.Min(failures - 1, 20));
+        var doubled = new Backoff(Min(task.Period, s_firstRetry), task.RetryMax).After(failures - 1);
         return Min(task.RetryMax, doubled > duration ? doubled : duration);
     }
 

@@ -9,43 +9,18 @@ namespace ActorCluster.Background;
 internal static class TaskPlacement
 {
     /// <summary>
-    /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it skips draining members when
-    /// it chooses a node for a task.
-    /// </summary>
-    public const string Capability = "actorcluster:tasks";
-
-    /// <summary>
     /// Returns the first candidate that is not draining, or else the first; null if there are no candidates.
     /// </summary>
     /// <param name="candidates">The candidates, in order of preference.</param>
-    /// <param name="allSkipDrainingMembers">
-    /// Whether all nodes announce <see cref="Capability"/>. Release 0.3.0 and older always choose the first candidate,
-    /// even if it is draining. While a node of such a release runs, newer nodes must choose the same way, so that all
-    /// nodes agree on which one runs the task.
-    /// </param>
-    public static Incarnation? Choose(IReadOnlyList<Incarnation> candidates, bool allSkipDrainingMembers)
-    {
-        if (candidates is not [var first, ..])
-            return null;
-        return allSkipDrainingMembers ? candidates.FirstOrDefault(member => member.FreeBy is null) ?? first : first;
-    }
-
-    /// <inheritdoc cref="Choose" />
-    public static Incarnation? ChooseAmong(NodeState node, IEnumerable<Incarnation> candidates)
-    {
-        List<Incarnation> all = [.. candidates];
-        // A member with a FreeBy deadline is draining. If the first candidate is not draining, it is chosen either way,
-        // so the members' capabilities need not be checked.
-        var mayPassOverFirst = all is [{ FreeBy: not null }, ..] && node.MemberWithout(Capability) is null;
-        return Choose(all, mayPassOverFirst);
-    }
+    public static Incarnation? Choose(IEnumerable<Incarnation> candidates) =>
+        candidates.OrderBy(member => member.FreeBy is not null).FirstOrDefault();
 
     /// <summary>
     /// Returns the oldest member that announces a capability (see <see cref="NodeState.Capabilities"/>), preferring
     /// members that are not draining; null if no member announces it.
     /// </summary>
     public static Incarnation? OldestWith(NodeState node, string capability) =>
-        ChooseAmong(node, node.Snapshot.Members.Where(member => member.Has(capability)));
+        Choose(node.Snapshot.Members.Where(member => member.Has(capability)));
 
     public static bool IsSelf(this NodeState node, Incarnation? member) =>
         member is not null && member.Id == node.Membership?.Self.Id;

@@ -55,7 +55,7 @@ internal sealed class ControllerRegistry(IConfigurationSection settings, bool is
         configure?.Invoke(options);
         var errors = ClusterOptionsBinder
             .Bind(options, settings.GetSection($"{ISettingsRoot.Controllers}:{name}"))
-            .Faults.AddRange(ControllerNames.Validate(name, options, Setups.Select(setup => setup.Plan.Name)));
+            .AddRange(ControllerNames.Validate(name, options, Setups.Select(setup => setup.Plan.Name)));
         if (!errors.IsEmpty)
             throw new ClusterStartException(string.Join('\n', errors));
 

@@ -103,12 +103,16 @@ internal sealed class ControllerStore : IAsyncDisposable
             )
             .ConfigureAwait(false);
         await ChangeAsync(
-                $"INSERT INTO {_controllerTable} VALUES(@name, '', 0, 0, 0, '', '') ON CONFLICT DO NOTHING",
+                $"""
+                INSERT INTO {_controllerTable}(name, node, life, token, renewal, wanted, timeline)
+                VALUES(@name, '', 0, 0, 0, '', '')
+                ON CONFLICT DO NOTHING
+                """,
                 ("name", name)
             )
             .ConfigureAwait(false);
         return await ChangeAsync(
-                $"INSERT INTO {_hostTable} SELECT @name, @life WHERE {_isMemberSql} ON CONFLICT DO NOTHING",
+                $"INSERT INTO {_hostTable}(name, life) SELECT @name, @life WHERE {_isMemberSql} ON CONFLICT DO NOTHING",
                 ("name", name),
                 ("life", incarnationId)
             )

@@ -42,12 +42,12 @@ internal sealed record ClusterEvent(string Id, string Kind, string Node, string 
     public const string Condition = "condition";
 
     /// <summary>
-    /// The kinds that are sent to operators' notification channels by default. The others are left out, because
-    /// receivers that were written for earlier releases may not expect them.
+    /// The kinds that are sent to operators' notification channels by default. Conditions cover the others, which a
+    /// channel gets only if it names them.
     /// </summary>
-    public static readonly string[] SentKinds = [Joined, Left, Lost, Link, Failover, Store, Checker, Schedule];
+    public static readonly string[] SentKinds = [Joined, Left, Lost, Failover, Store, Schedule, Condition];
 
-    public static readonly string[] Kinds = [.. SentKinds, Task, Condition];
+    public static readonly string[] Kinds = [.. SentKinds, Link, Checker, Task];
 
     /// <summary>The kinds from least to most urgent. A condition is as urgent as its severity.</summary>
     private static readonly string[] s_byUrgency =

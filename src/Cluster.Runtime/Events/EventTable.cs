@@ -31,7 +31,8 @@ internal sealed class EventTable(StoreAddress store, StoreSession db)
     public Task<int> AddAsync(ClusterEvent clusterEvent) =>
         db.RunAsync(
             $"""
-            INSERT INTO {_table} VALUES(@id, {store.Sql.NowMs}, @kind, @node, @said, @inputs, 0)
+            INSERT INTO {_table}(id, at, kind, node, said, inputs, told)
+            VALUES(@id, {store.Sql.NowMs}, @kind, @node, @said, @inputs, 0)
             ON CONFLICT DO NOTHING
             """,
             ("id", clusterEvent.Id),

@@ -68,7 +68,8 @@ internal sealed class HomeTable(StoreAddress store, StoreSession db, string kind
         db.RunAllAsync(
             homes.Select(home => new StoreStatement(
                 $"""
-                INSERT INTO {_table} AS home VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs})
+                INSERT INTO {_table} AS home(kind, name, node, life, why, former, since)
+                VALUES(@kind, @name, @node, @life, @why, '', {store.Sql.NowMs})
                 ON CONFLICT (kind, name) DO UPDATE SET former = home.node, node = excluded.node, life = excluded.life,
                     why = excluded.why, since = excluded.since
                 WHERE home.life <> excluded.life

@@ -106,7 +106,7 @@ internal abstract class LeaseTable(StoreAddress store) : IAsyncDisposable
         return await RunAsync(
                 leases,
                 $"""
-                INSERT INTO {_table} AS held
+                INSERT INTO {_table} AS held(name, owner, life, token, until, doubted, server)
                 SELECT lease, holder, @life, 1, {_now} + lasts, {_now} + doubt, {ServerValue} FROM asked
                 WHERE NOT EXISTS (SELECT 1 FROM {_table} WHERE name = lease AND until > {_now} AND life <> @life)
                 ORDER BY lease

@@ -34,8 +34,14 @@ internal sealed class ClusterNode
 
     public NodeState State { get; }
 
-    /// <summary>The section that the options came from; empty if the application gave none.</summary>
+    /// <summary>The section that the options came from.</summary>
     public IConfigurationSection Settings { get; }
+
+    /// <summary>
+    /// Whether <see cref="Settings"/> is the host's section <c>Cluster</c>, which the application has not named. It may
+    /// then also have keys of the application's own.
+    /// </summary>
+    public bool SharesSettings { get; set; }
 
     public ControllerRegistry Controllers { get; }
 
@@ -43,7 +49,7 @@ internal sealed class ClusterNode
 
     public NodeStages Stages { get; }
 
-    /// <summary>Warnings about settings that are probably mistakes. They are logged at the start.</summary>
+    /// <summary>Warnings about settings that do not apply in this mode. They are logged at the start.</summary>
     public List<string> SettingWarnings { get; } = [];
 
     /// <summary>
@@ -57,7 +63,7 @@ internal sealed class ClusterNode
     /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
     /// <exception cref="ClusterStartException">There is no database that the node can use.</exception>
     public static ClusterNode GetOrAdd(AkkaConfigurationBuilder akka) =>
-        Find(akka) ?? ExistingCluster.Attach(akka, section: null);
+        Find(akka) ?? ExistingCluster.Attach(akka, HostSettings.Of(akka), isShared: true);
 
     public static ClusterNode? Find(AkkaConfigurationBuilder akka) =>
         s_nodes.TryGetValue(akka, out var node) ? node : null;
@@ -74,7 +80,6 @@ internal sealed class ClusterNode
     {
         PackageVersions.Verify();
         var node = new ClusterNode(state, settings, createMembership);
-        node.SettingWarnings.AddRange(state.Options.Store.Warnings());
         s_nodes.Add(akka, node);
         akka.Setups.OfType<StorePasswordSetup>().LastOrDefault()?.ApplyTo(state.Store);
         akka.AddSetup(new NodeSetup(state));

@@ -16,8 +16,8 @@ namespace ActorCluster.Hosting;
 public static class ClusterStoreExtensions
 {
     /// <summary>
-    /// Sets the database for ActorCluster's tables, and ActorCluster's other settings. Without this call, or if the
-    /// section names no database, the tables go into the database of the application's SQL journal.
+    /// Names the section with ActorCluster's settings, or only its database, in place of the host's section
+    /// <c>Cluster</c>. If the settings name no database, the tables go into that of the application's SQL journal.
     /// </summary>
     /// <remarks>
     /// On SQLite, a long transaction of the application delays rooms and leases. Akka.Persistence.Sql holds one for
@@ -45,7 +45,8 @@ public static class ClusterStoreExtensions
         ArgumentNullException.ThrowIfNull(akka);
         ArgumentNullException.ThrowIfNull(section);
         ClusterNode.ExpectNone(akka, nameof(WithClusterStore));
-        ExistingCluster.Attach(akka, NamesADatabase(section) ? WrapInClusterSection(section) : section);
+        var isStore = NamesADatabase(section);
+        ExistingCluster.Attach(akka, isStore ? HostSettings.WithStore(akka, section) : section, isShared: isStore);
         return akka;
     }
 
@@ -95,14 +96,4 @@ public static class ClusterStoreExtensions
 
     private static bool NamesADatabase(IConfigurationSection section) =>
         section[nameof(StoreOptions.Sqlite)] is not null || SecretFiles.IsGiven(section, nameof(StoreOptions.Postgres));
-
-    private static IConfigurationSection WrapInClusterSection(IConfigurationSection store) =>
-        new ConfigurationBuilder()
-            .AddInMemoryCollection(
-                store
-                    .AsEnumerable(makePathsRelative: true)
-                    .Select(pair => KeyValuePair.Create($"Cluster:Store:{pair.Key}", pair.Value))
-            )
-            .Build()
-            .GetSection("Cluster");
 }

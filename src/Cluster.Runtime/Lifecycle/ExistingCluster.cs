@@ -32,12 +32,13 @@ internal static class ExistingCluster
 
     /// <summary>Creates the node, and starts it after the application's actors.</summary>
     /// <param name="akka">The actor system's builder, after <c>WithClustering</c>.</param>
-    /// <param name="section">A section like <c>Cluster</c>; null for the defaults.</param>
+    /// <param name="section">A section like <c>Cluster</c>.</param>
+    /// <param name="isShared">See <see cref="ClusterNode.SharesSettings"/>.</param>
     /// <exception cref="InvalidOperationException">The actor system has no cluster.</exception>
     /// <exception cref="ClusterStartException">
     /// Settings are invalid, or there is no database that the node can use.
     /// </exception>
-    public static ClusterNode Attach(AkkaConfigurationBuilder akka, IConfigurationSection? section)
+    public static ClusterNode Attach(AkkaConfigurationBuilder akka, IConfigurationSection section, bool isShared)
     {
         var config = akka.Configuration.GetOrElse(Config.Empty);
         if (!HasCluster(akka, config))
@@ -49,9 +50,9 @@ internal static class ExistingCluster
             );
         }
 
-        section ??= new ConfigurationBuilder().Build().GetSection("Cluster");
         var options = new RuntimeOptions { Node = { Name = DefaultName(config) } };
-        var (bindErrors, _, warnings) = ClusterOptionsBinder.Bind(options, RuntimeKeysOf(section));
+        // The other keys belong to features of ActorCluster.Core, which validates them.
+        var bindErrors = ClusterOptionsBinder.Bind(options, HostSettings.KeysOf<RuntimeOptions>(section));
         if (bindErrors.IsEmpty && options.Store.IsEmpty)
             options.Store = JournalDatabase.Find(config);
         options.Downing = new DowningOptions();
@@ -61,7 +62,7 @@ internal static class ExistingCluster
 
         var state = new NodeState(options, ownsCluster: false);
         var node = ClusterNode.Add(akka, state, section, _ => new ExistingClusterFeature(state));
-        node.SettingWarnings.AddRange(warnings);
+        node.SharesSettings = isShared;
         node.SettingWarnings.AddRange(
             from key in s_ignoredKeys
             where section.GetSection(key).Exists()
@@ -117,21 +118,4 @@ internal static class ExistingCluster
             config.HasPath("akka.actor.provider")
             && config.GetString("akka.actor.provider").Contains("cluster", StringComparison.OrdinalIgnoreCase)
         );
-
-    /// <summary>
-    /// Returns only the keys of <see cref="RuntimeOptions"/>. The others belong to features of ActorCluster.Core, which
-    /// validates them.
-    /// </summary>
-    private static IConfigurationSection RuntimeKeysOf(IConfigurationSection section)
-    {
-        var own = section
-            .GetChildren()
-            .Where(child =>
-                typeof(RuntimeOptions)
-                    .GetProperties()
-                    .Any(p => p.Name.Equals(child.Key, StringComparison.OrdinalIgnoreCase))
-            )
-            .SelectMany(child => child.AsEnumerable());
-        return new ConfigurationBuilder().AddInMemoryCollection(own).Build().GetSection(section.Path);
-    }
 }

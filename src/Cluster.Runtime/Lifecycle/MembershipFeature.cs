@@ -2,6 +2,7 @@ using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 
 namespace ActorCluster.Lifecycle;
 
@@ -21,6 +22,11 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
         [
             Finding.Warning(Codes.DatabaseMoved, Node.Origin?.Warning),
             Finding.Warning(Codes.Configuration, Node.Membership?.Snapshot.Live.RejectionReason(hasMembers: true)),
+            // Such a node has started after this one, because it does not know the rule.
+            Finding.Warning(
+                Codes.Configuration,
+                Node.TooOldMember is { } name ? ReleaseLevel.DescribeTooOld(name) : null
+            ),
         ];
 
     /// <summary>Whether the node has merged its settings with the cluster's.</summary>

@@ -8,8 +8,7 @@ internal sealed record ChatNode(string Name, string Url, string Description = ""
 {
     /// <summary>
     /// The prefix of the entry in <see cref="NodeState.Capabilities"/> that carries <see cref="ListenUrl"/> to the
-    /// other nodes; the URL follows the prefix. These entries are strings in the node's row of the membership table,
-    /// and older releases ignore those that they do not know.
+    /// other nodes; the URL follows the prefix. These entries are strings in the node's row of the membership table.
     /// </summary>
     public const string ListensAt = "actorcluster:listens-at=";
 

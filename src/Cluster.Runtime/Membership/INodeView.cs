@@ -16,10 +16,4 @@ internal interface INodeView
 
     /// <summary>Members that are up, the oldest first.</summary>
     ImmutableArray<ChatNode> Nodes { get; }
-
-    /// <summary>
-    /// Returns the name of a node that does not announce a capability; null if all nodes do. A capability is a name by
-    /// which a node tells the others that it supports a feature, which an older release may lack.
-    /// </summary>
-    string? MemberWithout(string capability) => null;
 }

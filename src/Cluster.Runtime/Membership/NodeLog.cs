@@ -63,14 +63,6 @@ internal static partial class NodeLog
     public static partial void NodeLoopFailed(this ILogger log, Exception cause);
 
     [LoggerMessage(
-        1010,
-        LogLevel.Information,
-        "{Key} is a setting of the classic engine and has no effect here; you can remove it",
-        EventName = "Ignored"
-    )]
-    public static partial void ClassicSettingIgnored(this ILogger log, string key);
-
-    [LoggerMessage(
         1012,
         LogLevel.Warning,
         "The witness {Witness} is unreachable, and does not count in a network partition: {Answer}",

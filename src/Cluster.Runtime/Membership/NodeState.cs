@@ -3,6 +3,7 @@ using ActorCluster.Common;
 using ActorCluster.Events;
 using ActorCluster.Settings;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -70,10 +71,10 @@ internal sealed class NodeState : INodeView
     public NodeTimes Times { get; set; }
 
     /// <summary>
-    /// The node's capabilities: strings that it writes into its row of the membership table, mostly to tell other nodes
-    /// that it supports a feature, which an older release may lack. Entries can be added until the actor system starts.
+    /// The node's capabilities: strings that it writes into its row of the membership table, to tell other nodes what
+    /// it runs. Entries can be added until the actor system starts.
     /// </summary>
-    public HashSet<string> Capabilities { get; } = [];
+    public HashSet<string> Capabilities { get; } = [ReleaseLevel.Entry];
 
     /// <summary>The node's actor system; null before it runs.</summary>
     public ActorSystem? System { get; set; }
@@ -177,10 +178,9 @@ internal sealed class NodeState : INodeView
     public bool IsParticipant(Member member) =>
         OwnsCluster || Participants.Any(incarnation => incarnation.Is(member.UniqueAddress));
 
-    public string? MemberWithout(string capability) =>
-        Participants
-            .FirstOrDefault(incarnation => incarnation.State != IncarnationState.Down && !incarnation.Has(capability))
-            ?.Name;
+    /// <summary>The name of a member that is too old to run beside this node; null for none.</summary>
+    public string? TooOldMember =>
+        Participants.FirstOrDefault(row => row.State == IncarnationState.Up && ReleaseLevel.IsTooOld(row.Roles))?.Name;
 
     /// <summary>
     /// Returns the address of an incarnation's actor system; null if it is no longer a member, or not known yet.

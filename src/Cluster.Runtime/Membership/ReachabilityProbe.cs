@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorCluster.Common;
 using Akka.Actor;
 using Akka.Remote;
 
@@ -24,7 +25,7 @@ internal sealed class ReachabilityProbe(ActorSystem system)
     /// How many times <see cref="ReconnectsAfter"/> doubles while a member does not reply. On an overloaded machine a
     /// handshake takes longer, and each reconnection adds to the load.
     /// </summary>
-    private const int DoublingsMax = 2;
+    private static readonly TimeSpan ReconnectsAfterMax = 4 * ReconnectsAfter;
 
     private readonly Dictionary<long, (long Since, int Doublings)> _unanswered = [];
     private readonly Dictionary<long, (Task Reply, long SentAt)> _probes = [];
@@ -58,9 +59,9 @@ internal sealed class ReachabilityProbe(ActorSystem system)
         if (_unanswered.TryAdd(incarnation.Id, (Stopwatch.GetTimestamp(), 0)))
             return;
         var (since, doublings) = _unanswered[incarnation.Id];
-        if (Stopwatch.GetElapsedTime(since) <= ReconnectsAfter * (1 << doublings))
+        if (Stopwatch.GetElapsedTime(since) <= new Backoff(ReconnectsAfter, ReconnectsAfterMax).After(doublings))
             return;
-        _unanswered[incarnation.Id] = (Stopwatch.GetTimestamp(), Math.Min(doublings + 1, DoublingsMax));
+        _unanswered[incarnation.Id] = (Stopwatch.GetTimestamp(), doublings + 1);
         var remoting = (IRemoteActorRefProvider)((ExtendedActorSystem)system).Provider;
         // Without a UID, a quarantine only closes the connection.
         remoting.Quarantine(Address.Parse(incarnation.Address), uid: null);

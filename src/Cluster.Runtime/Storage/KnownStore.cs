@@ -27,7 +27,7 @@ internal sealed class KnownStore(string dataFolder, StoreAddress store)
                 CREATE TABLE IF NOT EXISTS {store.Table("ac_store")}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), id TEXT NOT NULL)
                 """,
-            $"INSERT INTO {store.Table("ac_store")} VALUES(1, '{Guid.NewGuid():n}') ON CONFLICT DO NOTHING",
+            $"INSERT INTO {store.Table("ac_store")}(one, id) VALUES(1, '{Guid.NewGuid():n}') ON CONFLICT DO NOTHING",
         ];
 
     /// <summary>Checks that the database with this id is the one that the node used at its last start.</summary>
@@ -64,7 +64,7 @@ internal sealed class KnownStore(string dataFolder, StoreAddress store)
         var temporaryPath = $"{_path}.{Environment.ProcessId}";
         try
         {
-            Directory.CreateDirectory(dataFolder);
+            PrivateFolder.Create(dataFolder);
             File.WriteAllText(temporaryPath, line);
             File.Move(temporaryPath, _path, overwrite: true);
         }

@@ -88,6 +88,13 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
     /// <summary>A pool keeps its idle sessions.</summary>
     public static (string Name, string ValueSql) NoIdleTimeout => ("idle_session_timeout", "'0'");
 
+    /// <summary>
+    /// With <c>off</c>, a crash of the server loses acknowledged commits. Every other value stays, because it is the
+    /// operator's choice of what to wait for on standbys.
+    /// </summary>
+    private static (string Name, string ValueSql) DurableCommits =>
+        ("synchronous_commit", "coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on')");
+
     /// <summary>Returns a statement that changes a session's settings, and skips those that the server lacks.</summary>
     public static string SetStatement(IEnumerable<(string Name, string ValueSql)> settings) =>
         $"""
@@ -105,6 +112,7 @@ internal sealed record SessionKind(string Name, int ConnectSeconds, int Statemen
             ("search_path", $"'{schema}'"),
             ("default_transaction_isolation", "'read committed'"),
             NoIdleTimeout,
+            DurableCommits,
             .. Settings
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)
                 .Select(setting => setting.Split('='))

@@ -56,6 +56,12 @@ internal abstract class StoreEngine
     public abstract Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare);
 
     /// <summary>
+    /// Empties the write-ahead log, which holds deleted data, if a client of this database can do so. Returns false if
+    /// a reader still needs the log. Writers wait meanwhile, for a second at most.
+    /// </summary>
+    public virtual Task<bool> TryEmptyLogAsync(StoreAddress store) => Task.FromResult(true);
+
+    /// <summary>
     /// In a transaction, waits until no other node migrates the database and no restore runs. It locks no table.
     /// </summary>
     public abstract Task LockSchemaAsync(StoreSession db);

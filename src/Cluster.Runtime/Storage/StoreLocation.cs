@@ -46,11 +46,11 @@ internal static partial class StoreLocation
         }
     }
 
-    /// <summary>Returns a warning about a valid setting; null for none.</summary>
-    public static string? FindWarning(StoreOptions store)
+    /// <summary>Describes a part of a valid connection string that would have no effect; null for none.</summary>
+    public static string? FindUnusedPart(StoreOptions store)
     {
         string? warning = null;
-        if (store.Postgres.Length > 0 && FindError(store) is null)
+        if (store.Postgres.Length > 0)
             PostgresConnectionString.Parse(store.Postgres, out warning);
         return warning;
     }

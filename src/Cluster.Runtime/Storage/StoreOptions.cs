@@ -28,24 +28,14 @@ public sealed class StoreOptions : IRereadsSecret
 
     internal bool IsEmpty => Sqlite.Length == 0 && Postgres.Length == 0;
 
-    void IRereadsSecret.SetSecretFile(string path) => PostgresFile = path;
+    private bool AsksForMemory =>
+        Sqlite.Replace(" ", "", StringComparison.Ordinal) is var text
+        && (
+            text.Contains(":memory:", StringComparison.OrdinalIgnoreCase)
+            || text.Contains("mode=memory", StringComparison.OrdinalIgnoreCase)
+        );
 
-    /// <summary>Warnings about values that are valid, but probably mistakes.</summary>
-    internal IEnumerable<string> Warnings()
-    {
-        if (StoreLocation.FindWarning(this) is { } warning)
-            yield return warning;
-        var withoutSpaces = Sqlite.Replace(" ", "", StringComparison.Ordinal);
-        var asksForMemory =
-            withoutSpaces.Contains(":memory:", StringComparison.OrdinalIgnoreCase)
-            || withoutSpaces.Contains("mode=memory", StringComparison.OrdinalIgnoreCase);
-        if (!asksForMemory)
-            yield break;
-        yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. "
-            + "The data is kept in the file "
-            + $"{Path.GetFullPath(StoreLocation.FileOf(Sqlite))}, and remains after this process exits. "
-            + "Name a file; in a test, call UseTemporaryCluster().";
-    }
+    void IRereadsSecret.SetSecretFile(string path) => PostgresFile = path;
 
     /// <summary>Returns one line for each invalid setting, with its fix.</summary>
     internal IEnumerable<string> Validate()
@@ -64,6 +54,15 @@ public sealed class StoreOptions : IRereadsSecret
         else if (StoreLocation.FindError(this) is { } error)
         {
             yield return error;
+        }
+        else if (StoreLocation.FindUnusedPart(this) is { } unused)
+        {
+            yield return unused;
+        }
+        else if (AsksForMemory)
+        {
+            yield return "Cluster:Store:Sqlite asks for an in-memory database, which a node cannot use. "
+                + "Name a file; in a test, call UseTemporaryCluster().";
         }
     }
 }

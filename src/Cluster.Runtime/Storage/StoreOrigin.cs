@@ -45,7 +45,7 @@ internal sealed record StoreOrigin(string CurrentIdentity, string? RecordedIdent
     public Task<int> WriteAsync(StoreSession db, StoreAddress store) =>
         db.RunAsync(
             $"""
-            INSERT INTO {store.Table(Table)} VALUES(1, @place)
+            INSERT INTO {store.Table(Table)}(one, place) VALUES(1, @place)
             ON CONFLICT (one) DO UPDATE SET place = excluded.place
             """,
             ("place", CurrentIdentity)

@@ -19,7 +19,7 @@ internal sealed class SignInOptions
     /// Who may register an account: everyone with <c>true</c>, and no one with <c>false</c>. Admins can create accounts
     /// for others.
     /// </summary>
-    /// <value>Only a user who opens <c>localhost</c> on the server, and only without <c>Cluster:PublicUrl</c></value>
+    /// <value>Only in a trial, a user who opens <c>localhost</c> on the server</value>
     /// <remarks>
     /// With the default, a local trial needs no settings and a public server is not open by accident. The listening
     /// addresses do not show whether the server is public, because a proxy may be in front of it.

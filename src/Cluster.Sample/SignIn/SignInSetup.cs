@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorCluster.Sample.SignIn;
@@ -51,7 +52,14 @@ internal static class SignInSetup
             .AddSingleton<ProfileRepository>()
             .AddSingleton<OwnAccountRoutes>()
             .AddSingleton<AdminRoutes>();
-        services.AddSingleton<FirstAdminWatch>().AddSingleton<Throttle>().AddSingleton(new ProxySignIn(options.Proxy));
+        services
+            .AddSingleton<FirstAdminWatch>()
+            .AddSingleton<Throttle>()
+            .AddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>()
+            .AddSingleton(provider => new ProxySignIn(
+                options.Proxy,
+                SampleIdentity.IsTrial(configuration, provider.GetRequiredService<IHostEnvironment>())
+            ));
 
         var authentication = services
             .AddAuthentication(Cookie)

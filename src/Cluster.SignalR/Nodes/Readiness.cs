@@ -7,6 +7,8 @@ internal sealed class Readiness(NodeContext node)
 {
     public const string Stopped = "This node has left the cluster, so its SignalR backplane has stopped.";
 
+    public const string NotJoined = "the node has not joined a cluster; check its seed nodes or its discovery";
+
     private const int WaitingMax = 50_000;
 
     private readonly TaskCompletionSource _decided = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -142,9 +142,7 @@ internal sealed class BackplaneActor(Backplane backplane) : UntypedActor, IWithT
             .ToList();
         if (!_hasJoined)
         {
-            backplane.Readiness.SetNotReadyReason(
-                "the node has not joined a cluster; check its seed nodes or its discovery"
-            );
+            backplane.Readiness.SetNotReadyReason(Readiness.NotJoined);
         }
         else if (awaited.Count > 0)
         {

@@ -108,6 +108,8 @@ public static class ClusterBackplaneExtensions
         if (backplane.IsAttached)
             return;
         backplane.IsAttached = true;
+        // The actor knows better reasons, but it can take seconds to start: it waits for the cluster extension.
+        backplane.Readiness.SetNotReadyReason(Readiness.NotJoined);
         system.SystemActorOf(
             Props.Create(() => new BackplaneActor(backplane)).WithDeploy(Deploy.Local),
             BackplaneActor.Name

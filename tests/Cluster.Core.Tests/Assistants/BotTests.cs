@@ -138,7 +138,7 @@ public abstract class BotTests(ITestOutputHelper output, string? postgres) : IAs
         var answer = await AnswerToAsync(rooms, "lobby", asked);
 
         Assert.Equal([true, false], shown.Value.Select(profile => profile.IsBot));
-        Assert.True(await rooms.RoomsOfAsync("u2") is [{ Unread: 1, Mentions: 1, Role: RoomRole.Owner }]);
+        Assert.True(await rooms.RoomsOfAsync("u2") is [{ Unread: 1, Mentions: 1, Role: RoomRole.Member }]);
         await TestCluster.UntilAsync("it is missed", () => !_missed.IsEmpty);
         Assert.Equal(["u2"], _missed);
         await rooms.ReadUpToAsync("lobby", "u2", answer.EndSeq);

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Threading.Channels;
 using ActorCluster.AI;
 using ActorCluster.ChatRooms;
-using ActorCluster.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 using static ActorCluster.Tests.Assistants.Questions;
@@ -10,35 +9,27 @@ using static ActorCluster.Tests.Assistants.Questions;
 namespace ActorCluster.Tests.Assistants;
 
 /// <summary>The model gets what a question refers to, or is told that it is missing.</summary>
-public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
+public sealed class ContextGapTests(ITestOutputHelper output, ContextGapTests.Site site)
+    : IClassFixture<ContextGapTests.Site>,
+        IAsyncLifetime
 {
-    private ScriptedModel _model = null!;
-    private TestNet _net = null!;
-    private IChatRooms _rooms = null!;
+    private readonly string _room = $"shop{Guid.NewGuid():n}";
+    private readonly ScriptedModel _model = site.Model;
+    private readonly IChatRooms _rooms = site.Rooms;
 
-    private string Prompt => string.Join('\n', _model.Prompts.Last());
+    private string Prompt => site.Prompt;
 
     public async Task InitializeAsync()
     {
-        _model = new(reply =>
-            Prompt.Contains("poison", StringComparison.Ordinal)
-                ? Task.FromResult(reply.Response.StatusCode = 400)
-                : reply.SendAsync("so", "stop")
-        );
-        _net = new(output)
-        {
-            Services = (_, services) => services.AddSingleton(_model.NewClient()),
-            With = akka => akka.WithAssistant("helper").WithAssistant("sage"),
-        };
-        _rooms = (await _net.StartInOrderAsync("one"))[0].Rooms;
+        _model.Prompts.Clear();
         foreach (var user in (string[])["ann", "bob", "helper", "sage"])
-            await _rooms.JoinAsync("shop", user);
+            await _rooms.JoinAsync(_room, user);
     }
 
-    public async Task DisposeAsync()
+    public Task DisposeAsync()
     {
-        await _net.DisposeAsync();
-        _model.Dispose();
+        output.WriteLine(string.Join('\n', site.Notes));
+        return Task.CompletedTask;
     }
 
     [Fact]
@@ -47,7 +38,7 @@ public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
         var pieces = Channel.CreateUnbounded<string>();
         var opened = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
         var writing = _rooms.StreamAsync(
-            "shop",
+            _room,
             "bob",
             pieces.Reader.ReadAllAsync(),
             new() { Opened = opened.SetResult }
@@ -55,13 +46,13 @@ public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
         var log = await opened.Task.WaitAsync(TestCluster.DefaultTimeout);
 
         await ExpectAsync("still being written", log);
-        await _rooms.StopMessageAsync("shop", "bob", log);
+        await _rooms.StopMessageAsync(_room, "bob", log);
         pieces.Writer.Complete();
         await writing;
         await ExpectAsync("broke off", log);
-        await _rooms.DeleteAsync("shop", "bob", log);
+        await _rooms.DeleteAsync(_room, "bob", log);
         await ExpectAsync("refers to is not available", log);
-        var card = await _rooms.SendAsync("shop", "bob", new("") { Type = "order", Data = JsonElement.Parse("42") });
+        var card = await _rooms.SendAsync(_room, "bob", new("") { Type = "order", Data = JsonElement.Parse("42") });
         await ExpectAsync("data, not included", card.Seq);
     }
 
@@ -83,16 +74,16 @@ public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
     {
         await SayAsync("42 broke");
         for (var i = 0; i < 30; i++)
-            await _rooms.DeleteAsync("shop", "bob", await SayAsync("spam"));
+            await _rooms.DeleteAsync(_room, "bob", await SayAsync("spam"));
 
-        await ExpectAsync("42 broke", (await AskAsync(_rooms, "shop", "ann", "@sage why?")).Of);
+        await ExpectAsync("42 broke", (await AskAsync(_rooms, _room, "ann", "@sage why?")).Of);
     }
 
     [Fact]
     public async Task A_person_who_is_asked_in_the_thread_of_an_assistant_answers_the_asker()
     {
-        var root = (await _rooms.SayAsync("shop", "helper", "Today's report")).Seq;
-        await _rooms.SendAsync("shop", "ann", new("@bob can you?") { ReplyTo = root });
+        var root = (await _rooms.SayAsync(_room, "helper", "Today's report")).Seq;
+        await _rooms.SendAsync(_room, "ann", new("@bob can you?") { ReplyTo = root });
         await SayAsync("yes", root);
 
         await ExpectAsync("bob: yes\n\nann: @helper", root);
@@ -102,7 +93,7 @@ public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task A_prompt_sign_in_code_is_no_quotation()
     {
-        var answer = await AskAsync(_rooms, "shop", "ann", "```\n> npm run build```\n@helper why?");
+        var answer = await AskAsync(_rooms, _room, "ann", "```\n> npm run build```\n@helper why?");
 
         Assert.Equal(StreamState.Complete, answer.Stream);
     }
@@ -110,19 +101,55 @@ public sealed class ContextGapTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task A_deleted_answer_is_named_as_such_and_a_progress_message_is_no_answer()
     {
-        var answer = await AskAsync(_rooms, "shop", "ann", "@helper refund");
-        await _rooms.SendAsync("shop", "helper", new("Working") { ReplyTo = answer.Of, Answers = answer.Of });
-        await _rooms.DeleteAsync("shop", "helper", answer.Seq);
+        var answer = await AskAsync(_rooms, _room, "ann", "@helper refund");
+        await _rooms.SendAsync(_room, "helper", new("Working") { ReplyTo = answer.Of, Answers = answer.Of });
+        await _rooms.DeleteAsync(_room, "helper", answer.Seq);
 
         await ExpectAsync("answer is not available", thread: 0);
     }
 
     private async Task<long> SayAsync(string text, long thread = 0) =>
-        (await _rooms.SendAsync("shop", "bob", new(text) { ReplyTo = thread })).Seq;
+        (await _rooms.SendAsync(_room, "bob", new(text) { ReplyTo = thread })).Seq;
 
     private async Task ExpectAsync(string part, long thread, long answers = 0)
     {
-        await AskAsync(_rooms, "shop", "ann", new ChatMessage("@helper this?") { ReplyTo = thread, Answers = answers });
+        await AskAsync(_rooms, _room, "ann", new ChatMessage("@helper this?") { ReplyTo = thread, Answers = answers });
         Assert.Contains(part, Prompt, StringComparison.Ordinal);
+    }
+
+    /// <summary>One node with two assistants.</summary>
+    public sealed class Site : IAsyncLifetime
+    {
+        private readonly TestCluster _cluster;
+
+        public Site()
+        {
+            Model = new(reply =>
+                Prompt.Contains("poison", StringComparison.Ordinal)
+                    ? Task.FromResult(reply.Response.StatusCode = 400)
+                    : reply.SendAsync("so", "stop")
+            );
+            _cluster = new()
+            {
+                Services = (_, services) => services.AddSingleton(Model.NewClient()),
+                With = akka => akka.WithAssistant("helper").WithAssistant("sage"),
+            };
+        }
+
+        public IChatRooms Rooms { get; private set; } = null!;
+
+        public IEnumerable<string> Notes => _cluster.Notes;
+
+        public string Prompt => string.Join('\n', Model.Prompts.Last());
+
+        internal ScriptedModel Model { get; }
+
+        public async Task InitializeAsync() => Rooms = (await _cluster.StartInOrderAsync("one"))[0].Rooms;
+
+        public async Task DisposeAsync()
+        {
+            await _cluster.DisposeAsync();
+            Model.Dispose();
+        }
     }
 }

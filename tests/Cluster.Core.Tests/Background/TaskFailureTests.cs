@@ -56,13 +56,13 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     private TestNode _node = null!;
 
     [Fact]
-    public async Task Each_task_that_cannot_use_a_table_is_a_finding_until_that_is_repaired_and_the_chat_goes_on()
-    {
-        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
-        _hurry = () => clock.Advance(TimeSpan.FromSeconds(5));
-        await using var net = NewNet(clock, TimeSpan.Zero);
-        await BreakEachAsync(net, store: null);
-    }
+    public Task A_task_that_cannot_use_a_table_is_a_finding_until_that_is_repaired_and_the_chat_goes_on() =>
+        BreakInAHurryAsync(s_needs[..3]);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public Task That_holds_for_each_task() => BreakInAHurryAsync(s_needs);
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
@@ -71,7 +71,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     {
         using var server = new PostgresServer();
         await using var net = NewNet(TimeProvider.System, lasts: null);
-        await BreakEachAsync(net, server.ConnectionString);
+        await BreakEachAsync(net, s_needs, server.ConnectionString);
     }
 
     [Fact]
@@ -79,7 +79,11 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
     {
         string[] ofOne = ["erasure", "mentions", "search-index", "threads", "unread-counts"];
         string[] shared = ["file-cleanup", "retention", "streamed-messages", "timers-wallet"];
-        await using var net = new TestNet(output) { With = akka => akka.WithEntities("wallet", new Wallets()) };
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithEntities("wallet", new Wallets()),
+            Settings = (_, options) => options.Retention.JournalAge = TimeSpan.FromDays(365),
+        };
         var nodes = await net.StartInOrderAsync("ann", "bob");
         await nodes[1].ShowsAsync("tasks", "task node state", "mentions ann ok");
         Assert.DoesNotContain(nodes[1].Status.Tasks, task => ofOne.Contains(task.Name));
@@ -169,6 +173,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
             {
                 options.Node.Clock = clock;
                 options.Inbox.Reports = true;
+                options.Retention.JournalAge = TimeSpan.FromDays(365);
                 options.Files = new()
                 {
                     Store = "folder",
@@ -185,7 +190,15 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
             },
         };
 
-    private async Task BreakEachAsync(TestNet net, string? store)
+    private async Task BreakInAHurryAsync((string Task, string Table)[] needs)
+    {
+        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        _hurry = () => clock.Advance(TimeSpan.FromSeconds(5));
+        await using var net = NewNet(clock, TimeSpan.Zero);
+        await BreakEachAsync(net, needs, store: null);
+    }
+
+    private async Task BreakEachAsync(TestNet net, (string Task, string Table)[] needs, string? store)
     {
         await (_node = net.Start("ann", store)).ServesWithAsync();
         foreach (var room in (string[])["old", "lobby"])
@@ -197,7 +210,7 @@ public sealed class TaskFailureTests(ITestOutputHelper output)
         await _node.Rooms.UploadAsync("lobby", "eve", "plan.bin", new byte[] { 1 });
         var address = _node.Node.Store;
         await RunAsync($"UPDATE {address.Table("ac_journal")} SET created = 1 WHERE persistence_id = 'room/old'");
-        foreach (var (task, table) in s_needs)
+        foreach (var (task, table) in needs)
         {
             var watch = Stopwatch.StartNew();
             await RunAsync($"ALTER TABLE {address.Table(table)} RENAME TO unusable");

@@ -73,16 +73,11 @@ public sealed class TaskRuleTests
 
     /// <summary>A node with a star drains.</summary>
     [Theory]
-    [InlineData("ann bob", true, "ann")]
-    [InlineData("ann* bob* eve", true, "eve")]
-    [InlineData("ann* bob", false, "ann*")]
-    [InlineData("ann* bob*", true, "ann*")]
-    [InlineData("", true, null)]
-    public void The_first_node_that_does_not_drain_is_chosen_once_all_know_that_rule(
-        string nodes,
-        bool allKnowDrains,
-        string? chosen
-    )
+    [InlineData("ann bob", "ann")]
+    [InlineData("ann* bob* eve", "eve")]
+    [InlineData("ann* bob*", "ann*")]
+    [InlineData("", null)]
+    public void The_first_node_that_does_not_drain_is_chosen(string nodes, string? chosen)
     {
         var candidates = nodes
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -95,7 +90,7 @@ public sealed class TaskRuleTests
                 DrainBy = name.EndsWith('*') ? DateTimeOffset.MaxValue : null,
             });
 
-        Assert.Equal(chosen, TaskPlacement.Choose([.. candidates], allKnowDrains)?.Name);
+        Assert.Equal(chosen, TaskPlacement.Choose([.. candidates])?.Name);
     }
 
     [Theory]

@@ -43,7 +43,7 @@ public sealed class RecoveryPageTests(ITestOutputHelper output) : IAsyncLifetime
     public async Task A_lost_database_is_restored(string heading, bool losesFiles)
     {
         var (saved, _) = await UseAndBackUpAsync(new PostgresServer());
-        await Site.Node.StopAsync();
+        await Site.StopAsync();
         if (losesFiles)
             EmptyShare();
 
@@ -64,7 +64,7 @@ public sealed class RecoveryPageTests(ITestOutputHelper output) : IAsyncLifetime
         var said = await FollowAsync("The file store is lost");
 
         Assert.Contains("given up: 1 file", said, StringComparison.Ordinal);
-        Assert.Null(await Site.Rooms.DownloadAsync("lobby", later));
+        Assert.Null(await Site.DownloadAsync(later));
         await ExpectWellAsync(saved);
     }
 
@@ -79,11 +79,11 @@ public sealed class RecoveryPageTests(ITestOutputHelper output) : IAsyncLifetime
         var unsaved = await Site.SendAsync(2_000);
         var recovered = original.Standby();
         recovered.Promote();
-        await Site.Rooms.DeleteAsync("lobby", "ann", saved.Seq);
-        await Site.Rooms.DeleteAsync("lobby", "ann", unsaved.Seq);
+        await Site.DeleteAsync(saved.Seq);
+        await Site.DeleteAsync(unsaved.Seq);
         await TestCluster.UntilAsync("the objects are deleted", () => Objects == 0);
         await Site.SendAsync(3_000);
-        await Site.Node.StopAsync();
+        await Site.StopAsync();
         original.Stop();
 
         await Use(recovered).StartAsync();
@@ -104,12 +104,12 @@ public sealed class RecoveryPageTests(ITestOutputHelper output) : IAsyncLifetime
         await Use(server).StartAsync();
         var (kept, deleted) = (await Site.SendAsync(1_000), await Site.SendAsync(2_000));
         if (restarts)
-            await Site.Node.StopAsync();
+            await Site.StopAsync();
         server.Upgrade();
         if (restarts)
             await Site.StartAsync();
         await Site.WarnsAsync("confirm that with 'actorcluster files adopt --yes'");
-        await Site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await Site.DeleteAsync(deleted.Seq);
         await Site.WarnsAsync("stored by the cluster of which this database is a copy");
 
         await FollowAsync("PostgreSQL has had a major upgrade");

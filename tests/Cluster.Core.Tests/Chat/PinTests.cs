@@ -1,6 +1,5 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Lifecycle;
 using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
@@ -79,51 +78,6 @@ public sealed class PinTests(ITestOutputHelper output)
         );
         var last = Assert.Single(await nodes[1].Rooms.HistoryAsync("lobby", unpinned.Seq - 1));
         Assert.Equal((RoomEntryKind.Pinned, seqs[2], true), (last.Kind, last.Of, last.IsOff));
-    }
-
-    [Fact]
-    public async Task Nothing_is_pinned_while_a_member_runs_a_release_without_pins()
-    {
-        await using var net = new TestNet(output)
-        {
-            With = akka =>
-                ClusterNode
-                    .GetOrAdd(akka)
-                    .State.Capabilities.RemoveWhere(_ => ClusterNode.GetOrAdd(akka).State.Name == "old"),
-        };
-        var nodes = await net.StartInOrderAsync("new", "old");
-        var rooms = nodes[0].Rooms;
-        await rooms.JoinAsync("lobby", "eve");
-        var message = await rooms.SayAsync("lobby", "eve", "hello");
-
-        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() =>
-            rooms.PinMessageAsync("lobby", "eve", message.Seq)
-        );
-
-        Assert.StartsWith("Node old runs an older release", rejected.Message, StringComparison.Ordinal);
-        Assert.False(rejected.MayHaveTakenEffect);
-        Assert.Empty(await rooms.HistoryAsync("lobby", message.Seq));
-        await nodes[1].StopAsync();
-        await TestCluster.UntilAsync(
-            "all members know pins",
-            () => nodes[0].Node.MemberWithout(PinCodec.Capability),
-            found => found is null
-        );
-        Assert.Equal(message.Seq + 1, (await rooms.PinMessageAsync("lobby", "eve", message.Seq)).Seq);
-    }
-
-    [Fact]
-    public async Task Nothing_is_pinned_by_a_node_that_does_not_know_the_members_yet()
-    {
-        await using var net = new TestNet(output);
-        var starting = net.Start("ann", "Host=127.0.0.1;Port=1");
-        await TestCluster.UntilAsync("it has begun", () => starting.Lives, found => found > 0);
-
-        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() =>
-            starting.Rooms.PinMessageAsync("lobby", "eve", 2)
-        );
-
-        Assert.Equal((true, false), (rejected.IsTransient, rejected.MayHaveTakenEffect));
     }
 
     private static ChatRoom Room(string key)

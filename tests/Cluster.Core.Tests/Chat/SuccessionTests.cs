@@ -25,7 +25,20 @@ public sealed class SuccessionTests
     )]
     [InlineData("", "create ann; join bob; guest ann bob; leave bob; leave ann; join bob", "close bob", "NotAllowed")]
     [InlineData("", "create ann; join bob; join eve; moderator ann eve", "leave ann", "left ann, owner eve")]
-    [InlineData("", "create ann; join bob; join eve; guest ann bob", "leave ann", "left ann, owner eve")]
+    [InlineData("", "create ann; join bob; join eve; guest ann bob", "leave ann", "left ann, member eve")]
+    [InlineData("", "create ann; join bob; leave ann", "deleteRoom bob", "NotAllowed")]
+    [InlineData("", "create ann; join bob; leave ann; join ann", "deleteRoom ann", "roomDeleted ann")]
+    [InlineData("", "create ann; leave ann", "join bob", "joined bob, member bob")]
+    [InlineData("", "create ann; leave ann; join bob", "deleteRoom bob", "NotAllowed")]
+    [InlineData("", "create ann; leave ann", "join ann", "joined ann")]
+    [InlineData(Private, "create ann; invite ann bob; join bob; leave ann", "deleteRoom bob", "NotAllowed")]
+    [InlineData(Private, "create ann; invite ann bob; join bob; leave ann", "join ann", "NotInvited")]
+    [InlineData(
+        Private,
+        "create ann; invite ann bob; join bob; leave ann; invite bob ann",
+        "join ann",
+        "joined ann, owner ann"
+    )]
     [InlineData("", "create ann; join bob; owner ann bob", "leave ann", "left ann")]
     [InlineData(
         Private,
@@ -38,7 +51,7 @@ public sealed class SuccessionTests
     [InlineData("", "create ann; join bob; guest ann bob; leave ann", "join ann", "joined ann, owner ann")]
     [InlineData("", "create ann; close ann; leave ann", "join bob", "Closed")]
     [InlineData("", "create ann; close ann; leave ann; join ann", "open ann", "open")]
-    [InlineData("", "create ann; join bob; close ann; leave ann", "join ann", "Closed")]
+    [InlineData("", "create ann; join bob; moderator ann bob; close ann; leave ann", "join ann", "Closed")]
     [InlineData(Private, "create ann; close ann; leave ann; join ann", "open ann", "open")]
     [InlineData(Private, "create ann; leave ann", "join ann", "NotInvited")]
     [InlineData(
@@ -104,6 +117,7 @@ public sealed class SuccessionTests
             ["create", var user] => new CreateCommand(user),
             ["join", var user] => new JoinCommand(user),
             ["leave", var user] => new LeaveCommand(user),
+            ["deleteRoom", var user] => new DeleteRoomCommand(user),
             ["say", var user] => new SayCommand(user, "hello"),
             ["block", var user] => new BlockCommand(user),
             ["unblock", var user] => new BlockCommand(user, IsOff: true),

@@ -8,7 +8,6 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Cli;
 
-/// <summary>What it does with stores of the former engine is held in promise/.</summary>
 public sealed class ToolTests(ITestOutputHelper output)
 {
     [Fact]
@@ -84,10 +83,6 @@ public sealed class ToolTests(ITestOutputHelper output)
 
         Assert.Contains("No space left", error.ToString(), StringComparison.Ordinal);
     }
-
-    [Fact]
-    public void A_former_verb_behind_a_flag_is_not_taken_for_done() =>
-        Assert.True(ClassicTool.Handles(["--json", "recover"]));
 
     internal static async Task<(int Code, string Said)> RunAsync(params string[] words)
     {

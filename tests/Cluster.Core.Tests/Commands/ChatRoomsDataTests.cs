@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Files;
-using ActorCluster.Lifecycle;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
@@ -33,28 +32,6 @@ public sealed class ChatRoomsDataTests(ITestOutputHelper output)
         await RoomsCarryDataAndAreListedAsync(node.Rooms);
         await FilesAreAttachedAsync(node.Rooms);
         await HistoryIsPagedBackwardsAsync(node.Rooms);
-    }
-
-    [Fact]
-    public async Task Data_waits_until_no_member_would_drop_it()
-    {
-        await using var net = new TestNet(output)
-        {
-            With = akka =>
-                ClusterNode
-                    .GetOrAdd(akka)
-                    .State.Capabilities.RemoveWhere(_ => ClusterNode.GetOrAdd(akka).State.Name == "old"),
-        };
-        var rooms = (await net.StartInOrderAsync("new", "old"))[0].Rooms;
-        await rooms.JoinAsync("lobby", "eve");
-
-        var rejected = await Assert.ThrowsAsync<ChatRoomException>(() =>
-            rooms.SendAsync("lobby", "eve", new("card") { Data = s_open })
-        );
-        await Assert.ThrowsAsync<ChatRoomException>(() => rooms.PostSystemMessageAsync("lobby", new("hello")));
-
-        Assert.Equal((true, false), (rejected.IsTransient, rejected.MayHaveTakenEffect));
-        Assert.Equal(2, (await rooms.SendAsync("lobby", "eve", new("plain"))).Seq);
     }
 
     private static async Task MessagesCarryDataAsync(IChatRooms rooms, StoreAddress store)

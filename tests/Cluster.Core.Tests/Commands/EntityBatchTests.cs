@@ -27,7 +27,6 @@ public sealed class EntityBatchTests : TestKit, INodeView
     private readonly ActorSystem _far = ActorSystem.Create("far", SetupOf());
     private readonly ChatHost _host;
     private readonly TestProbe _other;
-    private string? _older;
     private long _id;
 
     public EntityBatchTests(ITestOutputHelper output)
@@ -35,7 +34,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     {
         _host = new ChatHost(
             this,
-            new RoomSettings { AskTimeout = TimeSpan.FromMinutes(1) },
+            new CallLimits { AskTimeout = TimeSpan.FromMinutes(1) },
             new RoomJournal(_store.Address)
         );
         _other = CreateTestProbe(_far);
@@ -44,8 +43,6 @@ public sealed class EntityBatchTests : TestKit, INodeView
     HostState INodeView.State => HostState.Serving;
 
     ImmutableArray<ChatNode> INodeView.Nodes => [];
-
-    public string? MemberWithout(string capability) => _older;
 
     [Fact]
     public async Task Calls_wait_for_their_shard_and_go_to_its_node_together_in_order()
@@ -132,25 +129,6 @@ public sealed class EntityBatchTests : TestKit, INodeView
             },
             Soon
         );
-    }
-
-    [Fact]
-    public async Task Beside_an_older_node_calls_go_through_the_region_as_they_are()
-    {
-        _older = "node2";
-        _host.Start(Sys, TestActor, null);
-        _ = SayAsync("raku");
-        Assert.Equal("raku", (await ExpectMsgAsync<RoomCall>(Soon)).Key);
-    }
-
-    [Fact]
-    public async Task Calls_that_wait_when_an_older_node_comes_go_through_the_region()
-    {
-        _host.Start(Sys, TestActor, null);
-        _ = SayAsync("raku");
-        await ExpectMsgAsync<LocateEntity>(Soon);
-        _older = "node2";
-        await FishForMessageAsync(message => message is RoomCall, Soon);
     }
 
     [Theory]

@@ -31,7 +31,7 @@ public sealed class EntityCallsTests : TestKit
         _journal = new RoomJournal(_store.Address);
         _host = new ChatHost(
             new Served(),
-            new RoomSettings { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 },
+            new CallLimits { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 },
             _journal
         );
     }

@@ -56,7 +56,7 @@ public sealed class ConferenceStateTests
     public void Only_the_application_gets_the_names_of_an_audience(string asker, bool isOwn, string names)
     {
         var memory = new RoomMemory(new Conference());
-        Run(memory, new ConferenceCommand.Schedule("ann", new() { IsWebinar = true }));
+        Run(memory, new ConferenceCommand.Schedule("ann", new() { IsWebinar = true, HasLobby = false }));
         foreach (var user in (string[])["bob", "eve", "kim"])
             Run(memory, new JoinCommand(user));
         Run(memory, new ConferenceCommand.Do("eve", ConferenceAct.Hand));

@@ -88,7 +88,15 @@ public class ConferenceTests
         var conference = new Conference();
         Apply(
             conference,
-            new ConferenceCommand.Schedule("ann", new ConferencePlan { PeopleMax = 2, Media = MediaKinds.Audio }),
+            new ConferenceCommand.Schedule(
+                "ann",
+                new ConferencePlan
+                {
+                    HasLobby = false,
+                    PeopleMax = 2,
+                    Media = MediaKinds.Audio,
+                }
+            ),
             1
         );
         Apply(conference, new JoinCommand("bob"), 2);
@@ -211,6 +219,7 @@ public class ConferenceTests
                     user,
                     new ConferencePlan
                     {
+                        HasLobby = false,
                         Starts = whom.Length > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(long.Parse(whom)) : null,
                     }
                 ),

@@ -165,9 +165,12 @@ public sealed class MeetingTests
     private static RoomCommand Parse(string command) =>
         command.Split(' ') switch
         {
-            ["small", var user] => new ConferenceCommand.Schedule(user, new() { PeopleMax = 2 }) { MayReopen = true },
+            ["small", var user] => new ConferenceCommand.Schedule(user, new() { PeopleMax = 2, HasLobby = false })
+            {
+                MayReopen = true,
+            },
             ["lobby", var user] => new ConferenceCommand.Schedule(user, new() { HasLobby = true }) { MayReopen = true },
-            ["webinar", var user] => new ConferenceCommand.Schedule(user, new() { IsWebinar = true }),
+            ["webinar", var user] => new ConferenceCommand.Schedule(user, new() { IsWebinar = true, HasLobby = false }),
             ["send", var user] => new ConferenceCommand.Do(user, ConferenceAct.Send, Sends: MediaKinds.Audio),
             ["postpone", var user] => new ConferenceCommand.Reschedule(user, DateTimeOffset.UnixEpoch.AddDays(1)),
             ["join", var user] => new JoinCommand(user),

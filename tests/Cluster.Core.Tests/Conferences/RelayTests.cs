@@ -139,7 +139,7 @@ public sealed class RelayTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task The_audience_of_a_webinar_cannot_send_and_is_cut_off_when_it_leaves_the_stage()
     {
-        await Conferences.ScheduleAsync("call", "ann", new() { IsWebinar = true });
+        await Conferences.ScheduleAsync("call", "ann", new() { IsWebinar = true, HasLobby = false });
         await Conferences.JoinAsync("call", "eve");
         var rejection = await CallAsync("eve", s_publish);
         Assert.Equal((MediaFailure.Refused, Webinar.AudienceCannotSend), (rejection.Failure, rejection.Text));

@@ -11,9 +11,18 @@ public sealed class ControllerSimulationTests
     [Theory]
     [InlineData(true)] // Work that asks whether its term is over before it acts, in processes that freeze.
     [InlineData(false)] // Work that does not, and does not end either.
-    public void Terms_never_overlap_and_somebody_runs_in_the_end(bool isCareful)
+    public void Terms_never_overlap_and_somebody_runs_in_the_end(bool isCareful) => Simulate(isCareful, runs: 40);
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public void That_holds_for_many_seeds(bool isCareful) => Simulate(isCareful, Runs);
+
+    private static void Simulate(bool isCareful, int runs)
     {
-        for (var seed = 1; seed <= Runs; seed++)
+        for (var seed = 1; seed <= runs; seed++)
         {
             var run = new ControllerSimulation(seed, isCareful);
             run.Run();

@@ -1,8 +1,8 @@
 using ActorCluster.Controllers;
 using ActorCluster.Hosting;
-using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorCluster.Tests.Controllers;
@@ -110,6 +110,7 @@ public abstract class ControllerStoreTests : IAsyncLifetime
     public async Task A_store_that_was_made_before_there_were_controllers_opens()
     {
         await DropAsync($"DROP TABLE {Store.Table("ac_controller")}; DROP TABLE {Store.Table("ac_migration")}");
+        await DropAsync($"UPDATE {Store.Table("ac_life")} SET roles = '{ReleaseLevel.Entry}'");
         await PrepareAsync();
         await Ann.Rows.RegisterHostAsync(Name, 1);
         Assert.Equal(0, (await SeenAsync()).Token);

@@ -103,6 +103,31 @@ public sealed class ConditionTests(ITestOutputHelper output) : IDisposable
         Assert.Equal("[ActorCluster] lost (and 3 more)", Assert.Single(_inbox.Mails).Subject);
     }
 
+    [Fact]
+    public async Task A_cluster_that_has_never_had_a_backup_is_a_condition_until_an_operator_turns_that_off()
+    {
+        TimeSpan? maxAge = null;
+        await using var net = new TestNet(output)
+        {
+            Times = times => times with { DiagnosticsInterval = TimeSpan.FromSeconds(0.2) },
+            Settings = (_, options) => options.Backup.MaxAge = maxAge,
+        };
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        using var store = new Storage.TestStore(ann.Node.Store);
+
+        store.Execute("UPDATE ac_migration SET applied_at = applied_at - 3600000");
+
+        await ann.ShowsAsync("conditions", "code text", "backup-old No backup has been made");
+        await ann.StopAsync();
+        maxAge = TimeSpan.Zero;
+        ann = (await net.StartInOrderAsync("ann"))[0];
+        await TestCluster.UntilAsync<List<string>>(
+            "the condition is closed",
+            () => ann.SeeAsync("conditions", "code"),
+            codes => codes is []
+        );
+    }
+
     [Theory]
     [InlineData(null, "backup-unhosted")]
     [InlineData(1, "backup-old")]

@@ -1,7 +1,6 @@
 using ActorCluster.Commands;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
-using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -373,24 +372,6 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         await Assert.ThrowsAsync<ArgumentException>("transaction", () =>
             effects.AddAsync(other.BeginTransaction(), [])
         );
-    }
-
-    [Fact]
-    public async Task Effects_and_deletions_wait_while_a_node_of_an_older_release_is_a_member()
-    {
-        With = akka => CoreFeatures.Of(akka).State.Capabilities.Remove(EntityKindsFeature.Capability);
-        var old = await StartAsync("old");
-        With = _ => { };
-        await StartAsync("new", old);
-
-        await SendAsync("a", new("", "agent b one", "agent b two"));
-
-        await StuckAsync("Node old runs an older release");
-        Assert.True((await Assert.ThrowsAsync<EntityException>(() => Entities.DeleteAsync("a"))).IsTransient);
-        Assert.Empty(await HeardAsync("b"));
-        await old.StopAsync();
-        await DeliveredAsync();
-        Assert.Equal(["one", "two"], await HeardAsync("b"));
     }
 
     [Fact]

@@ -11,19 +11,42 @@ namespace ActorCluster.Tests.Entities;
 /// <summary>Stored events whose types have changed since.</summary>
 public sealed partial class ChangedEventTests(ITestOutputHelper output)
 {
+    private TestNode? _node;
+
     [Fact]
-    public async Task An_event_with_a_renamed_property_opens_and_is_reported()
+    public async Task An_entity_whose_event_has_a_renamed_property_is_not_loaded()
     {
-        Action<AkkaConfigurationBuilder> with = akka => akka.WithEntities("account", Counting<Deposit>());
-        await using var net = new TestNet(output) { With = akka => with(akka) };
-        var node = (await net.StartInOrderAsync("ann"))[0];
-        await node.Get<IEntities<int, Deposit, Deposit>>().SendAsync("a", new Deposit(100));
-        await node.StopAsync();
-        with = akka => akka.WithEntities("account", Counting<Renamed>());
+        await using var net = await RestartedAsync<Deposit, Renamed>(new(100), new());
 
-        await (node = net.Start("ann")).ServesWithAsync();
+        var failure = await Assert.ThrowsAsync<EntityException>(() =>
+            _node!.Get<IEntities<int, Renamed, Renamed>>().GetAsync("a")
+        );
 
-        Assert.Equal(1, (await node.Get<IEntities<int, Renamed, Renamed>>().GetAsync("a")).State);
+        Assert.False(failure.IsTransient);
+        Assert.Matches("the stored property 'amount'.*Upgrade", failure.Message);
+    }
+
+    [Fact]
+    public async Task An_event_of_a_newer_build_is_a_transient_error_and_is_still_streamed()
+    {
+        await using var net = await RestartedAsync<Extended, Deposit>(new(100, 5), new());
+        var accounts = _node!.Get<IEntities<int, Deposit, Deposit>>();
+
+        var failure = await Assert.ThrowsAsync<EntityException>(() => accounts.GetAsync("a"));
+
+        Assert.True(failure.IsTransient);
+        Assert.Contains("retry once all nodes are updated", failure.Message, StringComparison.Ordinal);
+        var newer = new MemoryRun<int, Extended>(Counting<Extended>());
+        newer.Send(new Extended(100, 5));
+        Assert.Equal(new Deposit(100), Strict<Deposit>().ReadEvent(newer.Journal[0].Content));
+    }
+
+    [Fact]
+    public async Task A_kind_that_accepts_changed_events_reports_them()
+    {
+        await using var net = await RestartedAsync<Deposit, Renamed>(new(100), new() { RejectChangedEvents = false });
+
+        Assert.Equal(1, (await _node!.Get<IEntities<int, Renamed, Renamed>>().GetAsync("a")).State);
         await net.NotedAsync("the stored property 'amount'");
     }
 
@@ -162,7 +185,7 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
 
         Assert.Contains(
             "'fee'",
-            events.FindChange(new("event", """{"amount":1}"""u8.ToArray())),
+            events.FindChange(new("event", """{"amount":1}"""u8.ToArray()))?.Text,
             StringComparison.Ordinal
         );
     }
@@ -181,7 +204,7 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
         Assert.Null(events.FindChange(stored));
         Assert.Contains(
             "'stops.town'",
-            new JsonCodec<Route<Guarded>>(json, "event").FindChange(stored),
+            new JsonCodec<Route<Guarded>>(json, "event").FindChange(stored)?.Text,
             StringComparison.Ordinal
         );
     }
@@ -246,7 +269,7 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
         var strict = new MemoryRun<int, TAfter>(Counting<TAfter>())
         {
             Journal = before.Journal,
-            Kind = new("thing", Counting<TAfter>(), new EntityOptions().Json) { RejectsChangedEvents = true },
+            Kind = Strict<TAfter>(),
         };
         var streamed = JsonWire.From(JsonWire.ToWire(before.Journal[0].ToItem(1)), 1);
 
@@ -256,10 +279,28 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
             {
                 lenient.Kind.Changes.Warnings.SingleOrDefault(),
                 Record.Exception(strict.Replayed)?.Message,
-                Record.Exception(() => strict.Kind.ReadEvent(streamed.Content))?.Message,
+                Record.Exception(() => strict.Kind.ReadEventStrictly(streamed.Content))?.Message,
             }
         )
             Assert.True(change is null ? text is null : text?.Contains(change, StringComparison.Ordinal), text);
+    }
+
+    private static EntityKind<int, T, T> Strict<T>()
+        where T : class => new("thing", Counting<T>(), new EntityOptions().Json) { RejectsChangedEvents = true };
+
+    /// <summary>Stores an event, and starts a node with another type for it.</summary>
+    private async Task<TestNet> RestartedAsync<TBefore, TAfter>(TBefore stored, EntityOptions options)
+        where TBefore : class
+        where TAfter : class
+    {
+        Action<AkkaConfigurationBuilder> with = akka => akka.WithEntities("account", Counting<TBefore>());
+        var net = new TestNet(output) { With = akka => with(akka) };
+        _node = (await net.StartInOrderAsync("ann"))[0];
+        await _node.Get<IEntities<int, TBefore, TBefore>>().SendAsync("a", stored);
+        await _node.StopAsync();
+        with = akka => akka.WithEntities("account", Counting<TAfter>(), options);
+        _node = (await net.StartInOrderAsync("ann"))[0];
+        return net;
     }
 
     private static Rules<int, T> Counting<T>()

@@ -135,7 +135,7 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
     }
 
     [Fact]
-    public async Task Keys_outlast_a_restart_but_not_the_forgetting_of_a_last_host_without_keys()
+    public async Task Keys_outlast_a_restart_but_not_the_upgrade_from_a_last_host_without_keys()
     {
         await StartAsync();
         await SendAsync("a", new("") { Keys = ["open"] });
@@ -146,7 +146,9 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
         await StartAsync("bob");
         Assert.Equal(1, Count("ac_entity_index WHERE target = 0"));
 
-        await Node.DoAsync("forget", "node=old");
+        await Node.StopAsync();
+        Store.Execute("DELETE FROM ac_migration WHERE feature = 'entities' AND number = 4");
+        await StartAsync("bob");
 
         Assert.Equal(0, Count("ac_entity_index"));
     }

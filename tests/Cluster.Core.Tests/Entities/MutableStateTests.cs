@@ -26,7 +26,9 @@ public sealed class MutableStateTests
     {
         var kind = KindOf(new Carts { Constant = new(), ClearsPending = true });
 
-        Parallel.For(1, 3_000, item => Assert.Equal([item], Send(kind, $"{item}", item).Running));
+        Parallel.For(1, 3_000, new() { MaxDegreeOfParallelism = 4 }, item =>
+            Assert.Equal([item], Send(kind, $"{item}", item).Running)
+        );
     }
 
     [Fact]

@@ -19,7 +19,6 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
     private readonly ConcurrentQueue<FeedEvent> _handled = [];
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _gates = [];
     private bool _hasHandler = true;
-    private bool _takesRequests = true;
 
     [Fact]
     public async Task Other_rooms_pass_a_slow_call()
@@ -106,20 +105,6 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
 
         await HandledAsync("@lea");
         Assert.Equal(["@lea @max", "@lea"], Texts);
-    }
-
-    [Fact]
-    public async Task A_request_is_rejected_with_the_name_of_an_older_node_that_runs_the_handler()
-    {
-        _takesRequests = false;
-        await using var net = Net(concurrency: 1);
-        var node = (await net.StartInOrderAsync("ann"))[0];
-        await node.ShowsAsync("handlers", "handler node", "bot ann");
-
-        var outcome = await node.TryAsync("feed-skip", "handler=bot", $"event={Guid.NewGuid()}");
-
-        Assert.False(outcome.Done);
-        Assert.StartsWith("Feed handler bot runs on ann, which has 0.2.1", outcome.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -334,8 +319,6 @@ public sealed class StuckRoomTests(ITestOutputHelper output)
         {
             With = akka =>
             {
-                if (!_takesRequests)
-                    CoreFeatures.Of(akka).State.Capabilities.Remove("actorcluster:feed");
                 if (!_hasHandler)
                     return;
                 akka.WithFeedHandler<Bot>("bot", feed =>

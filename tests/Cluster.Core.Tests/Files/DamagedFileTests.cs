@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
 using Xunit.Abstractions;
@@ -26,7 +25,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
             await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data)) WHERE part = 0");
         await site.SendAsync(6);
 
-        var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+        var failure = await Assert.ThrowsAsync<ChatRoomException>(() => site.DownloadAsync(file.Id));
 
         Assert.Contains("differs from what was uploaded", failure.Message, StringComparison.Ordinal);
         await site.WarnsAsync("check --contents");
@@ -58,7 +57,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_damaged_object_does_not_displace_its_backup_and_is_put_back()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var whole = await site.BackUpAsync();
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
@@ -83,7 +82,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");
-        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.DownloadAsync(file.Id));
         await site.WarnsAsync("check --contents");
 
         await site.RunAsync("files", "put-back", site.Backups);
@@ -98,19 +97,19 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task The_warning_stays_while_any_of_the_damaged_files_is_left()
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         var sent = new[] { await site.SendAsync(5), await site.SendAsync(6) }.Order().ToList();
         var (first, last) = (sent[0], sent[1]);
         await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(length(data))");
-        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", first.Id));
-        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", last.Id));
-        var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.DownloadAsync(first.Id));
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.DownloadAsync(last.Id));
+        var contents = site.Files.Contents;
 
-        await site.Rooms.DeleteAsync("lobby", "ann", last.Seq);
+        await site.DeleteAsync(last.Seq);
         await contents.Lost.CheckAsync(contents, TimeProvider.System, default);
         Assert.NotNull(contents.Lost.Warning);
 
-        await site.Rooms.DeleteAsync("lobby", "ann", first.Seq);
+        await site.DeleteAsync(first.Seq);
         await contents.Lost.CheckAsync(contents, TimeProvider.System, default);
         Assert.Null(contents.Lost.Warning);
     }
@@ -156,7 +155,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_damaged_copy_that_the_tool_of_0_3_0_has_made_is_neither_the_reference_nor_put_back()
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await site.SendAsync(5);
         await site.AskAsync(
             "CREATE TABLE saved AS SELECT * FROM ac_file_part; UPDATE ac_file_part SET data = zeroblob(5)"
@@ -178,7 +177,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         var (deleted, ofOlderNode) = (await site.SendAsync(5), await site.SendAsync(6));
         await site.SendAsync(7, "bob");
 
-        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.DeleteAsync(deleted.Seq);
         await TestCluster.UntilAsync("its hash is gone", () => site.CountAsync("ac_file_hash"), count => count == 2);
         await site.AskAsync($"DELETE FROM ac_file WHERE id = '{ofOlderNode.Id}'");
         await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout);
@@ -189,7 +188,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_missing_piece_of_a_file_in_the_database_is_found_and_put_back_from_the_backup_that_is_kept()
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await site.SendAsync(900_000);
         var whole = await site.BackUpAsync();
         await site.AskAsync("DELETE FROM ac_file_part WHERE part = 1");
@@ -205,7 +204,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task One_damaged_or_unreadable_file_of_a_backup_stops_only_itself_and_comes_from_an_older_one()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var (damaged, unreadable, sound) = (await site.SendAsync(5), await site.SendAsync(6), await site.SendAsync(7));
         await site.BackUpAsync();
         var backup = await site.BackUpAsync();
@@ -220,7 +219,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
 
         await restored.ExpectToolAsync(["restore", backup], 1, "restored:", damaged.Id, unreadable.Id, "put-back");
 
-        await restored.StartAsync();
+        await restored.OpenAsync();
         await restored.ExpectAsync(sound.Id, 7);
         await restored.RunAsync("files", "put-back", site.Backups);
         await restored.ExpectAsync(damaged.Id, 5);
@@ -230,7 +229,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_restore_needs_no_index_for_the_files_whose_hashes_the_database_has()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         File.Delete(Path.Combine(backup, "files.sha256"));
@@ -238,14 +237,14 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
 
         await restored.RunAsync("restore", backup);
 
-        await restored.StartAsync();
+        await restored.OpenAsync();
         await restored.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
     public async Task A_damaged_copy_in_a_newer_backup_does_not_displace_the_last_sound_one()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var sound = await site.BackUpAsync();
         await File.WriteAllBytesAsync(Path.Combine(await site.BackUpAsync(), "files", file.Id), new byte[5]);
@@ -259,7 +258,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [InlineData("database")]
     public async Task Verify_and_restore_exit_with_1_for_a_backup_that_lacks_a_damaged_file(string store)
     {
-        var site = await NewSite(store).StartAsync();
+        var site = await NewSite(store).OpenAsync();
         await site.SendAsync(5);
         if (store == "folder")
             await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
@@ -310,7 +309,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task Verify_names_each_damaged_file()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var (changed, missing, sound) = (await site.SendAsync(5), await site.SendAsync(6), await site.SendAsync(7));
         var backup = await site.BackUpAsync();
         await File.WriteAllBytesAsync(Path.Combine(backup, "files", changed.Id), new byte[5]);
@@ -328,7 +327,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task Verify_notices_a_change_to_any_file_of_a_backup()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var backup = await site.BackUpAsync();
 
@@ -349,8 +348,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
         bool isMoved
     )
     {
-        var site = await NewSite("database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await SendWithoutHashAsync(site);
         var whole = await site.BackUpAsync();
         if (isMoved)
@@ -373,7 +371,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task Without_a_hash_damage_that_was_moved_into_the_database_is_still_found_and_repaired()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await SendWithoutHashAsync(site);
         var whole = await site.BackUpAsync();
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
@@ -393,7 +391,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task Without_a_hash_a_readable_file_that_differs_from_its_backup_is_replaced_only_on_request()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await SendWithoutHashAsync(site);
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.BackUpAsync();
@@ -412,7 +410,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task Without_a_hash_the_oldest_backup_counts_and_stays_as_long_as_one_that_disagrees()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await SendWithoutHashAsync(site);
         var sound = await DisagreeAsync(site);
 
@@ -428,7 +426,7 @@ public sealed class DamagedFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task Without_a_hash_a_damaged_copy_in_a_backup_of_0_3_0_does_not_displace_the_sound_one()
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await SendWithoutHashAsync(site);
         var sound = await site.BackUpAsync();
         await site.AskAsync("UPDATE ac_file_part SET data = zeroblob(5)");

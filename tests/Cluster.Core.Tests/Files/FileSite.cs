@@ -10,11 +10,15 @@ using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
 
-/// <summary>A cluster with one node and the room "lobby", and the tool with the same settings.</summary>
+/// <summary>
+/// A database with the room "lobby", and the tool with the same settings. <see cref="StartAsync"/> runs a node on it.
+/// Where a test is about the stores or the tool, <see cref="OpenAsync"/> does without one.
+/// </summary>
 internal sealed class FileSite : IAsyncDisposable
 {
     private readonly TestCluster _cluster;
     private readonly FileStoreOptions _options;
+    private ILobby _lobby = null!;
 
     /// <param name="output">Gets the node's log.</param>
     /// <param name="options">Read when a node starts, and by each call of the tool.</param>
@@ -42,7 +46,6 @@ internal sealed class FileSite : IAsyncDisposable
                 node.Files = options;
                 node.Backup = Schedule;
                 node.Secret = Secret;
-                node.Retention.JournalAge = TimeSpan.Zero;
             },
         };
         Database = database ?? _cluster.Store;
@@ -74,6 +77,8 @@ internal sealed class FileSite : IAsyncDisposable
 
     public IChatRooms Rooms => Node.Rooms;
 
+    public RoomFiles Files => _lobby.Files;
+
     public static byte[] Content(int bytes)
     {
         var content = new byte[bytes];
@@ -82,7 +87,7 @@ internal sealed class FileSite : IAsyncDisposable
     }
 
     /// <summary>Starts the node, and waits for nothing.</summary>
-    public void Launch() => Node = _cluster.Start("node", Database);
+    public void Launch() => _lobby = new NodeLobby(Node = _cluster.Start("node", Database));
 
     public async Task<FileSite> StartAsync()
     {
@@ -91,6 +96,15 @@ internal sealed class FileSite : IAsyncDisposable
         await Rooms.JoinAsync("lobby", "ann");
         return this;
     }
+
+    /// <inheritdoc cref="BareLobby" />
+    public async Task<FileSite> OpenAsync()
+    {
+        _lobby = await BareLobby.OpenAsync(Address, _options, Secret);
+        return this;
+    }
+
+    public Task StopAsync() => _lobby.StopAsync();
 
     public Task MarkedAsync() =>
         TestCluster.UntilAsync(
@@ -109,35 +123,29 @@ internal sealed class FileSite : IAsyncDisposable
 
     public async Task RestartAsync()
     {
-        await Node.StopAsync();
-        await StartAsync();
+        await StopAsync();
+        await (_lobby is BareLobby ? OpenAsync() : StartAsync());
     }
 
     /// <summary>Sends a message with the file that <see cref="Content"/> gives for that length.</summary>
-    public async Task<(string Id, long Seq)> SendAsync(int bytes, string user = "ann")
-    {
-        if (user != "ann")
-            await Rooms.JoinAsync("lobby", user);
-        var file = await Rooms.UploadFromAsync(
-            "lobby",
-            user,
-            "会議 plan+é.pdf",
-            new MemoryStream(Content(bytes)),
-            bytes
-        );
-        return (file.Id, (await Rooms.SendAsync("lobby", user, new("here") { Files = [file] })).Seq);
-    }
+    public Task<(string Id, long Seq)> SendAsync(int bytes, string user = "ann") =>
+        _lobby.SendAsync(user, "会議 plan+é.pdf", Content(bytes));
+
+    /// <inheritdoc cref="ILobby.DeleteAsync" />
+    public Task DeleteAsync(long seq) => _lobby.DeleteAsync(seq);
+
+    public Task<byte[]?> DownloadAsync(string id) => _lobby.DownloadAsync(id);
 
     public async Task ExpectAsync(string id, int bytes)
     {
-        var content = await Rooms.DownloadAsync("lobby", id);
+        var content = await DownloadAsync(id);
         Assert.True(
             content is not null && content.AsSpan().SequenceEqual(Content(bytes)),
             $"The file of {bytes} bytes has {content?.Length}."
         );
     }
 
-    public Task TidyAsync() => ((RoomFiles)Node.Get<IRoomFiles>()).CleanUpAsync();
+    public Task TidyAsync() => Files.CleanUpAsync();
 
     /// <summary>Tidies as two days later.</summary>
     public async Task TidyLaterAsync()
@@ -200,5 +208,10 @@ internal sealed class FileSite : IAsyncDisposable
             findings => findings.Any(finding => finding.Contains(text, StringComparison.Ordinal))
         );
 
-    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        if (_lobby is BareLobby)
+            await _lobby.StopAsync();
+        await _cluster.DisposeAsync();
+    }
 }

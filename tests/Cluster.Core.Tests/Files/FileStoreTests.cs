@@ -45,7 +45,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(FileSite.Content(Large)[^70_000..], rest.ToArray());
         Assert.Equal((2, 0), ((await ObjectsAsync()).Count, await site.CountAsync("ac_file_part")));
 
-        await site.Rooms.DeleteAsync("lobby", "ann", large.Seq);
+        await site.DeleteAsync(large.Seq);
         await TestCluster.UntilAsync("its object is gone", ObjectsAsync, objects => objects.Count == 1);
         await site.AskAsync($"DELETE FROM {site.Address.Table("ac_journal")} WHERE sequence_number = {tiny.Seq}"); // As the retention does.
         await site.TidyAsync();
@@ -160,7 +160,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         var (kept, deleted) = (await site.SendAsync(Small), await site.SendAsync(7));
         await site.RunAsync("backup", Path.Combine(site.Folder, "backups"));
         var backup = Directory.GetDirectories(Path.Combine(site.Folder, "backups")).Single();
-        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.DeleteAsync(deleted.Seq);
         await site.TidyAsync();
 
         var restored = NewSite(change: Elsewhere);
@@ -168,7 +168,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await restored.StartAsync();
         await restored.ExpectAsync(deleted.Id, 7);
         foreach (var seq in (long[])[kept.Seq, deleted.Seq])
-            await restored.Rooms.DeleteAsync("lobby", "ann", seq);
+            await restored.DeleteAsync(seq);
         await restored.TidyLaterAsync();
 
         Assert.Single(await ObjectsAsync());
@@ -185,7 +185,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         await RemoveAsync((await ObjectsAsync()).Single());
         var whole = await site.SendAsync(6);
 
-        Assert.Null(await site.Rooms.DownloadAsync("lobby", lost.Id));
+        Assert.Null(await site.DownloadAsync(lost.Id));
         await site.ExpectToolAsync(["backup", site.Backups], 1, "made:", "1 that were lost", lost.Id);
         var (code, said) = await site.ToolAsync("check");
         Assert.True(
@@ -209,9 +209,9 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         var (kept, deleted) = (await site.SendAsync(5), await site.SendAsync(6));
         var backup = await site.BackUpAsync();
         await site.SendAsync(7);
-        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.DeleteAsync(deleted.Seq);
         await site.TidyAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var restored = NewSite();
 
         await restored.ExpectToolAsync(["restore", backup], ExitCodes.Rejected, "already has files", "--adopt");
@@ -278,7 +278,7 @@ public abstract class FileStoreTests(ITestOutputHelper output) : IAsyncLifetime
         var whole = await site.BackUpAsync();
         foreach (var key in await ObjectsAsync())
             await RemoveAsync(key);
-        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.DeleteAsync(deleted.Seq);
 
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1"], 1, $"kept: {whole}", "put-back");
         await site.ExpectToolAsync(["backup", site.Backups, "--keep", "1", "--without-files"], 0, $"kept: {whole}");

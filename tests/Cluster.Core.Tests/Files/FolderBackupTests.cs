@@ -13,7 +13,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_restore_adopts_only_the_backups_own_store_and_goes_on_only_where_it_has_written()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var files = (await site.SendAsync(5), await site.SendAsync(6));
         var backup = await site.BackUpAsync();
         var restored = NewSite(change: Elsewhere);
@@ -50,7 +50,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         }
 
         await restored.RunAsync("restore", backup);
-        await restored.StartAsync();
+        await restored.OpenAsync();
         await restored.ExpectAsync(files.Item1.Id, 5);
         await restored.ExpectAsync(files.Item2.Id, 6);
     }
@@ -58,12 +58,12 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_database_that_was_restored_to_the_same_path_prunes_none_of_the_originals_backups()
     {
-        var site = await NewSite(store: "database").StartAsync();
+        var site = await NewSite(store: "database").OpenAsync();
         await site.SendAsync(5);
         var restored = await site.BackUpAsync();
         await site.SendAsync(6);
         var newer = await site.BackUpAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var elsewhere = $"sqlite:{Path.Combine(Path.GetDirectoryName(Share)!, "cluster.db")}";
         foreach (var backup in (string[])[restored, newer]) // As if the original had had that path on another machine.
             (Backup.Open(backup).Manifest with { Origin = StoreLocation.RealPathOf(elsewhere[7..]) }).Write(backup);
@@ -79,7 +79,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task The_remnant_of_a_killed_backup_goes_before_the_next_one_but_a_running_one_is_left_alone()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await Task.Run(() =>
         {
             var isKilled = false;
@@ -117,8 +117,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task The_tool_says_which_files_a_backup_or_a_restore_leaves_where_they_are()
     {
-        var site = await NewSite(store: "database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite(store: "database").OpenAsync();
         await site.SendAsync(5);
         await NewSite(change: Elsewhere)
             .ExpectToolAsync(["restore", await site.BackUpAsync()], 0, "files move --to folder");
@@ -152,7 +151,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_file_that_a_restore_into_another_kind_of_store_has_skipped_is_put_back()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         var backup = await site.BackUpAsync();
@@ -168,14 +167,14 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
         );
         await restored.RunAsync("files", "put-back", site.Backups);
 
-        await restored.StartAsync();
+        await restored.OpenAsync();
         await restored.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
     public async Task Nothing_is_pruned_while_a_file_is_lost_and_a_backup_that_cannot_be_read_is_named()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var damaged = await site.BackUpAsync();
         await File.WriteAllTextAsync(Path.Combine(damaged, "manifest.json"), "{");
@@ -210,7 +209,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_remnant_that_cannot_be_deleted_is_named_and_stops_no_backup()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var remnant = Directory
             .CreateDirectory(Path.Combine(site.Backups, "2001-01-01T000000.000Z.unfinished"))
             .FullName;
@@ -225,7 +224,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_of_a_clock_that_was_far_ahead_is_named_and_displaces_none()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var ahead = await new NewBackup(site.Address, new BackupDirectory(site.Backups)).MakeAsync(
             DateTimeOffset.UtcNow.AddYears(9),
             default
@@ -244,7 +243,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_that_fails_half_way_exits_with_1_and_a_lost_marker_is_not_only_a_reason_to_forget_the_store()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         File.Delete(OnlyObject);
         File.Delete(Directory.GetFiles(Share, "marker-*", SearchOption.AllDirectories).Single());
@@ -257,7 +256,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_restore_that_needs_nothing_of_a_store_says_that_it_cannot_reach_it()
     {
-        var backup = await (await NewSite().StartAsync()).BackUpAsync();
+        var backup = await (await NewSite().OpenAsync()).BackUpAsync();
 
         await NewSite(change: options => options.Folder += "/unmounted")
             .ExpectToolAsync(["restore", backup], 0, "does not exist");
@@ -266,7 +265,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_of_0_3_0_that_lacks_a_file_does_not_displace_the_one_that_has_it()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var lost = await site.SendAsync(5);
         var path = OnlyObject;
         await site.AskAsync("INSERT INTO ac_file_part VALUES('another', 0, zeroblob(1))");
@@ -285,7 +284,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task No_backup_is_made_inside_another_one_with_which_it_would_be_pruned()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var outer = await site.BackUpAsync();
 
         foreach (var folder in (string[])[outer, Path.Combine(outer, "new", "below")])
@@ -295,7 +294,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_that_another_run_prunes_at_the_same_moment_is_no_failure()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var old = await site.BackUpAsync();
 
         await Task.Run(() =>
@@ -319,7 +318,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [InlineData("monthly/2026/december")]
     public async Task Put_back_finds_a_renamed_backup_and_names_those_that_it_cannot_search(string name)
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await site.SendAsync(5);
         var (kept, bare, damaged) = (await site.BackUpAsync(), await site.BackUpAsync(), await site.BackUpAsync());
         var renamed = Path.Combine(site.Backups, name);
@@ -343,7 +342,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task The_tool_says_that_earlier_backups_have_vanished()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         Assert.DoesNotContain("vanished", await site.RunAsync("backup", site.Backups), StringComparison.Ordinal);
         Directory.Move(site.Backups, $"{site.Backups} unmounted");
 
@@ -353,7 +352,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task An_unfinished_backup_of_another_user_is_named_at_once()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var remnant = new BackupDirectory(site.Backups).PathOf(DateTimeOffset.UtcNow) + UnfinishedBackup.Suffix;
         Directory.CreateDirectory(Path.Combine(remnant, Manifest.Name)); // To open that is denied to root too.
 
@@ -363,7 +362,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_takes_no_folder_of_another_that_began_in_the_same_millisecond()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var directory = new BackupDirectory(site.Backups);
         var now = DateTimeOffset.UtcNow;
         var foreign = directory.PathOf(now) + UnfinishedBackup.Suffix;
@@ -378,7 +377,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_that_has_run_for_days_is_no_remnant()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         using var running = new BackupDirectory(site.Backups).Begin(DateTimeOffset.UtcNow.AddDays(-3));
 
         await site.RunAsync("backup", site.Backups);
@@ -392,7 +391,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [InlineData("in-database.txt")]
     public async Task An_old_backup_with_a_part_that_cannot_be_read_is_named_and_stops_no_new_one(string part)
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         await site.AskAsync("DELETE FROM ac_file_hash");
         var old = await site.BackUpAsync();
@@ -406,7 +405,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_has_the_time_of_its_snapshot_and_deletes_no_later_one()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var copiedAt = DateTimeOffset.MaxValue;
         string? later = null;
@@ -434,8 +433,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task Former_copies_are_leftovers_and_no_files_that_a_backup_or_a_restore_has_left()
     {
-        var site = await NewSite(store: "database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite(store: "database").OpenAsync();
         await site.SendAsync(300_000);
         await site.RunAsync("files", "move", "--to", "folder");
         await site.ExpectToolAsync(
@@ -457,7 +455,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task Messages_name_an_empty_or_damaged_database_and_advise_only_what_a_backup_allows()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         await site.RunAsync("backup", site.Backups, "--without-files");
         var (_, said) = await NewSite(change: Elsewhere)
@@ -466,8 +464,8 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
 
         var empty = NewSite();
         await File.WriteAllBytesAsync(empty.Database, []);
-        await empty.ExpectToolAsync(["files"], ExitCodes.Rejected, "o node of the Akka.NET engine");
-        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Rejected, "o node of the Akka.NET engine");
+        await empty.ExpectToolAsync(["files"], ExitCodes.Rejected, "no node has used");
+        await empty.ExpectToolAsync(["check", "--contents"], ExitCodes.Rejected, "no node has used");
 
         var damaged = NewSite();
         await site.AskAsync($"VACUUM INTO '{damaged.Database}'");
@@ -503,7 +501,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_backup_that_is_being_restored_is_not_pruned()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         var outer = ExecutionContext.Capture()!;
@@ -527,7 +525,7 @@ public sealed class FolderBackupTests(ITestOutputHelper output) : FolderSites(ou
     [Fact]
     public async Task A_restore_that_has_adopted_the_stores_goes_on_only_with_adopt()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         var restored = NewSite();

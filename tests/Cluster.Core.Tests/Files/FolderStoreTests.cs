@@ -5,7 +5,6 @@ using ActorCluster.Cli.Files;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
 using Xunit.Abstractions;
@@ -43,7 +42,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
                 (await Assert.ThrowsAsync<ChatRoomException>(call)).Message,
                 StringComparison.Ordinal
             );
-        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.DeleteAsync(deleted.Seq);
         await Assert.ThrowsAsync<CallFailedException>(site.TidyAsync);
         Assert.Contains("not mounted", (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
         Assert.Equal(1, (await site.ToolAsync("backup", Path.Combine(site.Folder, "backups"))).Code);
@@ -110,12 +109,12 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         var (first, second) = (await site.SendAsync(5), await site.SendAsync(6));
         var copy = NewSite();
         await site.AskAsync($"VACUUM INTO '{copy.Database}'");
-        await site.Node.StopAsync();
+        await site.StopAsync();
         await copy.AskAsync("UPDATE ac_life SET state = 'Out'");
         await copy.StartAsync();
 
         await copy.ExpectAsync(first.Id, 5);
-        await copy.Rooms.DeleteAsync("lobby", "ann", first.Seq);
+        await copy.DeleteAsync(first.Seq);
         await copy.TidyLaterAsync();
         Assert.Equal(2, (await ObjectsAsync()).Count);
         await copy.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "files adopt");
@@ -124,7 +123,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         await copy.RunAsync("files", "move", "--to", "database");
         await copy.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "files adopt");
         await copy.RunAsync("files", "adopt", "--yes");
-        await copy.Rooms.DeleteAsync("lobby", "ann", second.Seq);
+        await copy.DeleteAsync(second.Seq);
         await copy.TidyAsync();
         Assert.Empty(await ObjectsAsync());
     }
@@ -132,11 +131,11 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task A_rotated_secret_keeps_the_files_but_a_snapshot_with_another_secret_deletes_none()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var (first, second) = (await site.SendAsync(5), await site.SendAsync(6));
         site.Secret = $"the new secret,{site.Secret}";
         await site.RestartAsync();
-        await ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Owners.ClaimAsync(); // As the node does by itself, at any moment.
+        await site.Files.Contents.Owners.ClaimAsync(); // As the node does by itself, at any moment.
 
         foreach (
             var (secret, seq) in ((string, long)[])[("the new secret", first.Seq), ("that of a snapshot", second.Seq)]
@@ -144,29 +143,10 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         {
             site.Secret = secret;
             await site.RestartAsync();
-            await site.Rooms.DeleteAsync("lobby", "ann", seq);
+            await site.DeleteAsync(seq);
             await site.TidyLaterAsync();
             Assert.Single(await ObjectsAsync());
         }
-    }
-
-    [Fact]
-    public async Task Files_stay_in_the_database_while_an_older_node_runs()
-    {
-        var site = await NewSite().StartAsync();
-        await site.AskAsync($"UPDATE ac_life SET roles = replace(roles, '{FileStores.Capability}', 'older')");
-        await TestCluster.UntilAsync("the node knows", () =>
-            !((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.CanUseExternalStores()
-        );
-
-        await site.SendAsync(5);
-
-        Assert.Empty(await ObjectsAsync());
-        Assert.Contains(
-            "Update it first",
-            (await site.ToolAsync("files", "move", "--to", "folder")).Said,
-            StringComparison.Ordinal
-        );
     }
 
     [Fact]
@@ -182,7 +162,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
 
         await File.WriteAllBytesAsync((await ObjectsAsync()).Single(), [1]);
 
-        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.DownloadAsync(file.Id));
         await site.WarnsAsync("has lost the content of a file");
         Assert.Contains(file.Id, (await site.ToolAsync("check")).Said, StringComparison.Ordinal);
         using var export = new MemoryStream();
@@ -196,14 +176,14 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task A_row_of_the_database_cannot_name_a_path_outside_the_folder()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var outside = Path.Combine(_root.FullName, "secret");
         await File.WriteAllTextAsync(outside, "12345");
 
         await site.AskAsync($"UPDATE ac_file_object SET id = '{outside}'");
 
-        await Assert.ThrowsAsync<ChatRoomException>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+        await Assert.ThrowsAsync<ChatRoomException>(() => site.DownloadAsync(file.Id));
     }
 
     [Fact]
@@ -243,7 +223,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         Assert.Empty(await ObjectsAsync());
         Directory.Delete(path);
         Assert.Equal("", (await ofAnn.WaitAsync(TestCluster.DefaultTimeout)).Remains);
-        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.External.Single();
+        var store = site.Files.Contents.Stores.External.Single();
         await TestCluster.UntilAsync("the warning ends", () => store.Warning, warning => warning is null);
     }
 
@@ -257,7 +237,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
         File.Delete(path);
         Directory.CreateDirectory(path);
 
-        await site.Rooms.DeleteAsync("lobby", "ann", bad.Seq);
+        await site.DeleteAsync(bad.Seq);
 
         await site.WarnsAsync("the background task file-cleanup fails");
         var erasure = await site.Node.Get<IUserData>().EraseAsync("bob").WaitAsync(TestCluster.DefaultTimeout);
@@ -267,7 +247,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task The_files_of_a_store_that_is_gone_are_put_back_into_a_new_one()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         Directory.Delete(Share, recursive: true);
@@ -286,15 +266,15 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task A_store_with_nothing_but_the_replaced_rows_of_a_restore_by_0_3_0_is_marked_anew()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         await site.RunAsync("files", "move", "--to", "database");
-        await site.Node.StopAsync();
+        await site.StopAsync();
         await site.AskAsync("UPDATE ac_file_owner SET origin = ''");
         Directory.Delete(Share, recursive: true);
         Directory.CreateDirectory(Share);
 
-        await site.StartAsync();
+        await site.OpenAsync();
 
         await site.ExpectAsync((await site.SendAsync(6)).Id, 6);
     }
@@ -323,7 +303,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     {
         var site = await NewSite().StartAsync();
         var file = await site.SendAsync(900_000);
-        var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
+        var contents = site.Files.Contents;
         await site.Node.Get<IUserData>().EraseAsync("ann").WaitAsync(TestCluster.DefaultTimeout);
 
         await contents.ReplaceAsync(
@@ -364,8 +344,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task The_former_copies_stay_while_the_new_store_fails()
     {
-        var site = await NewSite(store: "database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite(store: "database").OpenAsync();
         var file = await site.SendAsync(5);
         await site.RunAsync("files", "move", "--to", "folder");
         Directory.Move(Share, $"{Share} away");
@@ -379,7 +358,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task A_file_returns_to_its_former_object_when_its_new_store_is_forgotten()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.AskAsync(
             $"""
@@ -417,7 +396,7 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task Every_lost_file_is_named_however_many_there_are()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.BackUpAsync();
         List<string> ids = [];
         for (var bytes = 1; bytes <= 25; bytes++)
@@ -451,9 +430,9 @@ public sealed class FolderStoreTests(ITestOutputHelper output) : FileStoreTests(
     [Fact]
     public async Task Forget_says_that_the_store_answers_and_its_objects_are_found_once_it_is_marked_anew()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
-        var contents = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents;
+        var contents = site.Files.Contents;
         var store = contents.Stores.External.Single();
         Assert.Null(await contents.Strays.WarningAsync(store, default));
         await site.ExpectToolAsync(["files", "forget", "folder"], ExitCodes.Rejected, "is not gone");

@@ -1,5 +1,4 @@
 using ActorCluster.Common;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Users;
 using Xunit.Abstractions;
@@ -16,7 +15,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
     [InlineData("database")]
     public async Task Its_last_backup_stays_and_brings_it_back_and_then_its_loss_is_a_fault_again(string store)
     {
-        var site = await NewSite(store).StartAsync();
+        var site = await NewSite(store).OpenAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         await DamageAsync();
@@ -82,7 +81,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
     [InlineData(false)]
     public async Task A_move_empties_its_store_and_a_backup_still_brings_it_back(bool isDamaged)
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         if (isDamaged)
@@ -120,7 +119,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task It_is_not_moved_without_a_content_while_a_former_copy_cannot_be_read()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var former = OnlyObject;
         foreach (var store in (string[])["database", "folder"])
@@ -151,7 +150,7 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
         var site = NewSite();
         site.StoreInterval = TimeSpan.FromMilliseconds(200);
         var file = await (await site.StartAsync()).SendAsync(5);
-        var lost = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Lost;
+        var lost = site.Files.Contents.Lost;
         File.Delete(OnlyObject);
         Assert.Null(await site.Rooms.OpenFileAsync("lobby", file.Id));
         Assert.NotNull(lost.Warning);
@@ -182,16 +181,16 @@ public sealed class GivenUpFileTests(ITestOutputHelper output) : FolderSites(out
     public async Task A_database_that_no_new_node_has_migrated_is_rejected()
     {
         var (site, id, _) = await GivenUpAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         await site.AskAsync("DROP TABLE ac_file_given_up");
 
-        await site.ExpectToolAsync(["files", "give-up", id, "--yes"], ExitCodes.Rejected, "0.4.0");
+        await site.ExpectToolAsync(["files", "give-up", id, "--yes"], ExitCodes.Rejected, "Start one first");
         await site.ExpectToolAsync(["files", "put-back"], 1, id);
     }
 
     private async Task<(FileSite Site, string Id, string Path)> GivenUpAsync()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var path = OnlyObject;
         File.Delete(path);

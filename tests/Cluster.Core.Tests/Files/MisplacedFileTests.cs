@@ -2,7 +2,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using ActorCluster.Users;
 using Xunit.Abstractions;
 
@@ -15,7 +14,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     public async Task The_files_of_a_store_that_was_forgotten_by_mistake_are_found_by_their_hashes()
     {
         FileStoreOptions options = null!;
-        var site = await NewSite(change: given => options = given).StartAsync();
+        var site = await NewSite(change: given => options = given).OpenAsync();
         var (first, twin, large) = (await site.SendAsync(5), await site.SendAsync(5), await site.SendAsync(300_000));
         var deleted = await site.SendAsync(7);
         await site.ExpectToolAsync(
@@ -24,7 +23,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
             "The store is still reachable",
             "put-back"
         );
-        await site.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await site.DeleteAsync(deleted.Seq);
         await site.SendAsync(6);
         options.Store = "database"; // The tool's default.
 
@@ -40,7 +39,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task An_unknown_object_with_another_content_is_not_put_back()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await File.WriteAllBytesAsync(OnlyObject, new byte[5]);
         await site.RunAsync("files", "forget", "folder", "--yes");
@@ -90,13 +89,13 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task An_adopting_restore_names_a_former_store_that_it_lacks_also_in_its_second_run()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         await site.AskAsync(
             $"INSERT INTO ac_file_object SELECT '{new string('0', 32)}', file, 's3', 'replaced', owner, at FROM ac_file_object"
         );
         var backup = await site.BackUpAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var restored = NewSite();
         await Task.Run(async () =>
         {
@@ -114,7 +113,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [InlineData(false)]
     public async Task A_second_run_of_a_restore_copies_again_what_was_lost_or_damaged_since_the_first(bool isLost)
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         FileStoreOptions options = null!;
@@ -136,14 +135,14 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
 
         await restored.RunAsync("restore", backup);
 
-        await restored.StartAsync();
+        await restored.OpenAsync();
         await restored.ExpectAsync(file.Id, 5);
     }
 
     [Fact]
     public async Task An_adopting_restore_names_the_way_out_if_a_store_of_its_backup_is_gone()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         var restored = NewSite("database", options => options.Folder = "");
@@ -156,11 +155,10 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_restore_adopts_a_store_also_from_a_backup_before_its_first_object()
     {
-        var site = await NewSite().StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite().OpenAsync();
         var backup = await site.BackUpAsync();
         await site.SendAsync(5);
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var restored = NewSite();
 
         await restored.RunAsync("restore", backup, "--adopt");
@@ -171,7 +169,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_file_that_was_given_up_returns_with_the_store_of_its_former_copy()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.RunAsync("files", "move", "--to", "database");
         await site.AskAsync("DELETE FROM ac_file_part");
@@ -189,13 +187,11 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_client_learns_which_store_fails_and_neither_its_path_nor_a_command()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         Directory.Delete(Share, recursive: true);
 
-        var failure = await Assert.ThrowsAsync<CallFailedException>(() =>
-            site.Node.Get<IRoomFiles>().OpenAsync(file.Id, 0, 5, default)
-        );
+        var failure = await Assert.ThrowsAsync<CallFailedException>(() => site.Files.OpenAsync(file.Id, 0, 5, default));
 
         Assert.Contains("files forget", failure.Message, StringComparison.Ordinal);
         Assert.Equal(
@@ -207,7 +203,7 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_restore_says_how_to_use_the_copies_of_a_backup_whose_list_is_gone()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         await site.AskAsync("DELETE FROM ac_file_hash");
         var backup = await site.BackUpAsync();
@@ -219,9 +215,9 @@ public sealed class MisplacedFileTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_file_that_an_erasure_takes_after_it_was_listed_is_not_lost()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var id = (await site.SendAsync(5)).Id;
-        var files = (RoomFiles)site.Node.Get<IRoomFiles>();
+        var files = site.Files;
         var listed = await new FileInventory(files.Contents).FindAsync(id);
         await files.WithdrawAllOfAsync("ann");
         File.Delete(OnlyObject);

@@ -16,10 +16,10 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
     [InlineData(false)]
     public async Task No_repair_changes_anything_unless_the_operator_confirms_the_store(bool hasRecordedPlace)
     {
-        var site = await StartAndCopyAsync();
+        var site = await OpenAndCopyAsync();
         var file = await site.SendAsync(5);
         var backup = await site.BackUpAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         if (!hasRecordedPlace)
             await site.AskAsync("DELETE FROM ac_file_marker WHERE store = 'folder place'"); // As with nodes of 0.3.0.
         _options.Folder = OldCopy;
@@ -53,10 +53,10 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         string way
     )
     {
-        var former = await StartAndCopyAsync();
+        var former = await OpenAndCopyAsync(withNode: true);
         var (kept, deleted) = (await former.SendAsync(5), await former.SendAsync(6));
         var backup = await former.BackUpAsync();
-        await former.Node.StopAsync();
+        await former.StopAsync();
         var heir = NewSite(change: given => (_options = given).Folder = OldCopy);
         if (way == "dump")
             await former.AskAsync($"VACUUM INTO '{heir.Database}'");
@@ -71,7 +71,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         _options.Folder = Share;
         await heir.StartAsync();
         await heir.WarnsAsync("has no record of that");
-        await heir.Rooms.DeleteAsync("lobby", "ann", deleted.Seq);
+        await heir.DeleteAsync(deleted.Seq);
         await Record.ExceptionAsync(heir.TidyLaterAsync);
         Assert.Equal(2, Objects.Length);
 
@@ -86,7 +86,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
     [Fact]
     public async Task After_a_restore_into_another_folder_the_former_one_is_the_old_copy()
     {
-        var site = await StartAndCopyAsync();
+        var site = await OpenAndCopyAsync();
         await site.SendAsync(5);
         var restored = NewSite(change: given => Elsewhere(_options = given));
 
@@ -102,10 +102,10 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
     [InlineData("forget")]
     public async Task The_place_of_a_store_outlasts_a_restore_without_files_and_its_being_forgotten(string way)
     {
-        var site = await StartAndCopyAsync();
+        var site = await OpenAndCopyAsync();
         var file = await site.SendAsync(5);
         await site.RunAsync("backup", site.Backups, "--without-files");
-        await site.Node.StopAsync();
+        await site.StopAsync();
         _options.Folder = OldCopy;
         var other = way == "forget" ? site : NewSite(change: given => given.Folder = OldCopy);
         var backup = Directory.GetDirectories(site.Backups).Single();
@@ -118,7 +118,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
     [Fact]
     public async Task An_adopted_store_that_is_not_mounted_is_not_taken_for_a_copy()
     {
-        var site = await StartAndCopyAsync();
+        var site = await OpenAndCopyAsync();
         await site.SendAsync(5);
         await site.RunAsync("files", "adopt", "--yes");
         Directory.Move(Share, $"{Share} away");
@@ -130,7 +130,7 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
     [Fact]
     public async Task A_store_that_is_marked_after_an_adoption_needs_no_note_of_it()
     {
-        var site = await StartAndCopyAsync();
+        var site = await OpenAndCopyAsync();
         await site.RunAsync("files", "adopt", "--yes");
         Elsewhere(_options);
         await site.RestartAsync();
@@ -140,9 +140,10 @@ public sealed class OldCopyTests(ITestOutputHelper output) : FolderSites(output)
         Assert.Single(ObjectsIn(_options.Folder));
     }
 
-    private async Task<FileSite> StartAndCopyAsync()
+    private async Task<FileSite> OpenAndCopyAsync(bool withNode = false)
     {
-        var site = await NewSite(change: given => _options = given).StartAsync();
+        var site = NewSite(change: given => _options = given);
+        await (withNode ? site.StartAsync() : site.OpenAsync());
         await site.MarkedAsync();
         var marker = Directory.GetFiles(Path.Combine(Share, "ma")).Single();
         File.Copy(

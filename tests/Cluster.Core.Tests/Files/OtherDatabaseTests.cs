@@ -1,4 +1,3 @@
-using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Users;
@@ -14,10 +13,10 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_new_database_neither_advises_nor_allows_pruning_the_files_of_a_lost_one()
     {
-        var lost = await NewSite().StartAsync();
+        var lost = await NewSite().OpenAsync();
         await lost.SendAsync(5);
-        await lost.Node.StopAsync();
-        var site = await NewSite().StartAsync();
+        await lost.StopAsync();
+        var site = await NewSite().OpenAsync();
         var own = await site.SendAsync(6);
 
         await site.ExpectToolAsync(["files", "prune", "--yes"], ExitCodes.Rejected, "--adopt", "--despite-earlier-use");
@@ -38,7 +37,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         var retired = await NewSite().StartAsync();
         var first = await retired.SendAsync(5);
         var backup = await retired.BackUpAsync();
-        await retired.Node.StopAsync();
+        await retired.StopAsync();
         var heir = NewSite();
         if (way == "restore")
             await heir.RunAsync("restore", backup, "--adopt");
@@ -53,7 +52,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await retired.ExpectToolAsync(["backup", retired.Backups, "--keep", "1"], 1, "has adopted");
         Assert.True(Directory.Exists(backup));
         await retired.StartAsync();
-        await retired.Rooms.DeleteAsync("lobby", "ann", first.Seq);
+        await retired.DeleteAsync(first.Seq);
         await retired.WarnsAsync("has adopted");
         await Assert.ThrowsAsync<CallFailedException>(retired.TidyAsync);
 
@@ -96,11 +95,11 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_retired_database_keeps_new_files_itself_and_does_not_regain_the_store_by_forgetting_it()
     {
-        var (retired, heir) = (await NewSite().StartAsync(), NewSite());
+        var (retired, heir) = (await NewSite().OpenAsync(), NewSite());
         await retired.SendAsync(5);
         await retired.AskAsync($"VACUUM INTO '{heir.Database}'");
         heir.Secret = "the secret of the heir";
-        await heir.StartAsync();
+        await heir.OpenAsync();
         await heir.RunAsync("files", "adopt", "--yes");
 
         var late = await retired.SendAsync(6);
@@ -115,15 +114,14 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task An_adoption_retires_nobody_in_a_store_that_the_adopting_database_has_never_used()
     {
-        var unrelated = await NewSite().StartAsync();
+        var unrelated = await NewSite().OpenAsync();
         await unrelated.SendAsync(5);
-        var backup = await (await NewSite("database", options => options.Folder = "").StartAsync()).BackUpAsync();
+        var backup = await (await NewSite("database", options => options.Folder = "").OpenAsync()).BackUpAsync();
         var restored = NewSite();
 
         await restored.ExpectToolAsync(["restore", backup, "--adopt"], 0, "has never used the store 'folder'");
         await restored.ExpectToolAsync(["files", "adopt", "--yes"], 0, "has never used the store 'folder'");
-        await restored.StartAsync();
-        await restored.MarkedAsync();
+        await restored.OpenAsync();
         await restored.ExpectToolAsync(["files", "adopt", "--yes"], 0, "had objects before");
 
         await unrelated.RunAsync("backup", unrelated.Backups);
@@ -132,10 +130,10 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task Unrelated_databases_in_one_store_do_not_retire_each_other_but_each_retires_its_own_former_one()
     {
-        var live = await NewSite().StartAsync();
+        var live = await NewSite().OpenAsync();
         await live.SendAsync(5);
         await live.RunAsync("files", "adopt", "--yes");
-        var unrelated = await NewSite().StartAsync();
+        var unrelated = await NewSite().OpenAsync();
         await unrelated.SendAsync(6);
 
         await unrelated.ExpectToolAsync(["check"], 0, "its own folder");
@@ -152,8 +150,8 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task Forgetting_a_store_does_not_forget_that_it_had_the_objects_of_another_database()
     {
-        await (await NewSite().StartAsync()).SendAsync(5);
-        var site = await NewSite().StartAsync();
+        await (await NewSite().OpenAsync()).SendAsync(5);
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(6);
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.SendAsync(7);
@@ -165,13 +163,13 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
     [Fact]
     public async Task A_new_database_takes_an_adopted_store_once_that_is_empty()
     {
-        var former = await NewSite().StartAsync();
+        var former = await NewSite().OpenAsync();
         await former.SendAsync(5);
         await former.RunAsync("files", "adopt", "--yes");
-        await former.Node.StopAsync();
+        await former.StopAsync();
         File.Delete(OnlyObject);
 
-        var fresh = await NewSite().StartAsync();
+        var fresh = await NewSite().OpenAsync();
         await fresh.SendAsync(6);
 
         await fresh.RunAsync("files", "prune", "--yes");
@@ -216,7 +214,7 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         await site.MarkedAsync();
         await site.SendAsync(5);
         var backup = await site.BackUpAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var (staged, final) = (NewSite(), NewSite());
         if (verb == "restore")
         {
@@ -245,16 +243,5 @@ public sealed class OtherDatabaseTests(ITestOutputHelper output) : FolderSites(o
         var site = NewSite();
 
         await site.ExpectToolAsync(["backup", site.Backups], ExitCodes.Rejected, site.Database);
-    }
-
-    [Fact]
-    public async Task A_move_warns_of_a_node_of_0_3_0_which_deletes_former_copies_unchecked()
-    {
-        var site = await NewSite("database").StartAsync();
-        await site.MarkedAsync();
-        await site.SendAsync(5);
-        await site.AskAsync($"UPDATE ac_life SET roles = replace(roles, '{TaskPlacement.Capability}', 'older')");
-
-        await site.ExpectToolAsync(["files", "move", "--to", "folder"], 0, "node runs 0.3.0", "check --contents");
     }
 }

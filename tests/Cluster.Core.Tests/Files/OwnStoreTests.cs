@@ -43,7 +43,7 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
         var (site, _, inMine) = await WithOneFileInEachAsync();
         var path = InMine.Single();
         File.Delete(path);
-        Assert.Null(await site.Rooms.DownloadAsync("lobby", inMine));
+        Assert.Null(await site.DownloadAsync(inMine));
 
         await site.WarnsAsync($"copy files/{inMine} from a backup to the key {Path.GetFileName(path)}");
 
@@ -55,7 +55,7 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
     public async Task After_a_restore_an_erasure_names_what_is_left_there_until_that_is_adopted()
     {
         var (site, _, _) = await WithOneFileInEachAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var backup = Directory.GetDirectories(site.Backups, "*Z").Max()!;
         await NewSite().ExpectToolAsync(["restore", backup, "--adopt"], 1, "cannot reach", "without --adopt");
         var restored = NewSite(change: Elsewhere);
@@ -75,7 +75,7 @@ public sealed class OwnStoreTests(ITestOutputHelper output) : FolderSites(output
     public async Task An_empty_store_takes_files_although_the_restore_has_lacked_one_of_the_old_store()
     {
         var (site, _, inMine) = await WithOneFileInEachAsync();
-        await site.Node.StopAsync();
+        await site.StopAsync();
         var backup = Directory.GetDirectories(site.Backups, "*Z").Max()!;
         File.Move(Path.Combine(backup, "files", inMine), Path.Combine(site.Folder, inMine));
         var restored = NewSite(change: given => Elsewhere(_options = given));

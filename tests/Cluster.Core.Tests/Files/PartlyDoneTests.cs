@@ -11,7 +11,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task A_file_that_came_just_before_the_snapshot_keeps_that_backup_and_is_put_back_from_it()
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         await site.SendAsync(5);
         var (late, _) = await OvertakeAsync(site, "SELECT data FROM", "backup", site.Backups);
         var first = Directory.GetDirectories(site.Backups).Single();
@@ -26,8 +26,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task A_move_exits_with_1_if_files_have_come_to_the_old_store_meanwhile()
     {
-        var site = await NewSite("database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite("database").OpenAsync();
         await site.SendAsync(5);
 
         var (_, (code, said)) = await OvertakeAsync(
@@ -47,7 +46,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task An_adoption_exits_with_1_if_a_store_that_it_was_given_fails()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         Directory.Move(Share, $"{Share} away");
 
@@ -57,7 +56,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task A_restore_exits_with_1_if_it_cannot_retire_the_former_database()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(5);
         var backup = await site.BackUpAsync();
 
@@ -79,7 +78,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
         await Task.Run(() =>
         {
             FaultPoints.Inject(point => point.Action == "read" ? new IOException("Input/output error") : null);
-            return Assert.ThrowsAnyAsync<Exception>(() => site.Rooms.DownloadAsync("lobby", file.Id));
+            return Assert.ThrowsAnyAsync<Exception>(() => site.DownloadAsync(file.Id));
         });
 
         await site.WarnsAsync($"cannot read the object {Path.GetFileName(OnlyObject)}: Input/output error");
@@ -88,7 +87,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task A_backup_of_a_stale_standby_says_so_later_and_displaces_no_other()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var (sound, stale) = (await site.BackUpAsync(), await site.BackUpAsync());
         (Manifest.Read(stale) with { IsStale = true }).Write(stale);
 
@@ -102,7 +101,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task A_backup_of_a_stale_standby_stays_if_it_may_have_events_that_the_newest_has_lost()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var (_, stale, newest) = (await site.BackUpAsync(), await site.BackUpAsync(), await site.BackUpAsync());
         (Manifest.Read(stale) with { IsStale = true }).Write(stale);
         var made = new Backup(newest, Manifest.Read(newest) with { LostEvents = 1 });
@@ -115,7 +114,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task An_id_that_cannot_be_acted_on_is_not_ignored()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.AskAsync("DELETE FROM ac_file_hash");
 
@@ -127,7 +126,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task Without_a_hash_the_former_copy_stays_while_a_piece_in_the_middle_is_short()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         await site.SendAsync(600_000);
         await site.RunAsync("files", "move", "--to", "database");
         await site.AskAsync("DELETE FROM ac_file_hash; UPDATE ac_file_part SET data = zeroblob(9) WHERE part = 1");
@@ -140,7 +139,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task No_backup_is_pruned_while_its_copy_of_a_lost_file_cannot_be_examined()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var whole = await site.BackUpAsync();
         File.Delete(OnlyObject);
@@ -156,7 +155,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [Fact]
     public async Task A_file_that_is_too_large_for_the_backups_file_system_is_one_line()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
 
         await Task.Run(() =>
@@ -173,7 +172,7 @@ public sealed class PartlyDoneTests(ITestOutputHelper output) : FolderSites(outp
     [InlineData(9)]
     public async Task An_object_that_does_not_answer_stops_only_itself_but_many_are_a_failure_of_their_store(int silent)
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         for (var file = 0; file < 9; file++)
             await site.SendAsync(5);
         var keys = Objects.Select(Path.GetFileName).Take(silent).ToList();

@@ -1,5 +1,4 @@
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Files;
@@ -27,7 +26,7 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
     [Fact]
     public async Task A_download_that_is_resumed_after_the_repair_is_sound()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(Bytes);
         await site.BackUpAsync();
         await DamageAsync(300_000);
@@ -43,8 +42,7 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
     [Fact]
     public async Task A_part_of_a_former_copy_is_compared_too()
     {
-        var site = await NewSite("database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await site.SendAsync(Bytes);
         await site.RunAsync("files", "move", "--to", "folder");
         File.Delete(OnlyObject);
@@ -58,7 +56,7 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
     public async Task Any_range_has_the_uploaded_bytes_up_to_the_damaged_piece()
     {
         const int Piece = ForwardStream.PieceBytes;
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(Bytes);
         var random = new Random(46);
         int[] edges = [0, 1, Piece - 1, Piece, Piece + 1, 2 * Piece, (3 * Piece) - 1, 3 * Piece, Bytes - 1];
@@ -107,7 +105,7 @@ public sealed class ResumedDownloadTests(ITestOutputHelper output) : FolderSites
     )
     {
         using var got = new MemoryStream();
-        await using var content = await site.Node.Get<IRoomFiles>().OpenAsync(id, offset, length, default);
+        await using var content = await site.Files.OpenAsync(id, offset, length, default);
         var failure = await Record.ExceptionAsync(() => content!.CopyToAsync(got));
         return (got.ToArray(), failure is not null && Assert.IsType<DownloadException>(failure).IsDamage);
     }

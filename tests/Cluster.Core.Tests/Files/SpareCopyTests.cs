@@ -15,7 +15,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [InlineData(false, 17 << 20)]
     public async Task An_export_and_a_backup_take_the_copy_from_before_a_move(bool isLost, int bytes)
     {
-        var (site, id) = await MovedToFolderAsync(bytes);
+        var (site, id) = await MovedToFolderAsync(bytes, withNode: true);
         if (isLost)
             File.Delete(OnlyObject);
         else
@@ -48,7 +48,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
 
         await restored.RunAsync("restore", backup);
 
-        await restored.StartAsync();
+        await restored.OpenAsync();
         await restored.TidyLaterAsync();
         await restored.ExpectAsync(id, 5);
         await restored.RunAsync("check", "--contents");
@@ -68,9 +68,9 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task An_adopting_restore_ends_although_a_file_is_only_in_a_store_that_takes_no_writes_yet()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
-        await site.Node.StopAsync();
+        await site.StopAsync();
         await site.RunAsync("files", "forget", "folder", "--yes");
         await site.ExpectToolAsync(["backup", site.Backups], 1);
         var restored = NewSite();
@@ -82,8 +82,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
             "No node"
         );
 
-        await restored.StartAsync();
-        await restored.MarkedAsync();
+        await restored.OpenAsync();
         await restored.RunAsync("files", "put-back");
         await restored.ExpectAsync(file.Id, 5);
     }
@@ -92,7 +91,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     public async Task A_store_that_is_away_does_not_stop_the_repair_of_a_file_in_another()
     {
         FileStoreOptions options = null!;
-        var site = await NewSite("database", given => options = given).StartAsync();
+        var site = await NewSite("database", given => options = given).OpenAsync();
         var inDatabase = await site.SendAsync(5);
         options.Store = "folder";
         await site.RestartAsync();
@@ -121,7 +120,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         var copy = NewSite();
         await site.AskAsync($"VACUUM INTO '{copy.Database}'");
         copy.Secret = "the secret of the copy";
-        await copy.StartAsync();
+        await copy.OpenAsync();
         File.Delete(OnlyObject);
 
         await copy.ExpectToolAsync(["files", "put-back"], 0, "put back: 1 file");
@@ -135,7 +134,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task A_file_is_not_given_up_while_an_older_copy_than_its_last_one_is_sound()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var oldest = OnlyObject;
         await site.RunAsync("files", "move", "--to", "database");
@@ -153,7 +152,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task A_file_is_not_given_up_while_an_unknown_object_has_it_and_returns_from_one_that_was_unreadable()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var unknown = OnlyObject;
         await site.RunAsync("files", "forget", "folder", "--yes");
@@ -174,7 +173,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [InlineData(false)]
     public async Task A_file_without_a_hash_returns_from_the_unknown_object_that_the_operator_names(bool isGivenUp)
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var key = Path.GetFileName(OnlyObject);
         await site.SendAsync(6);
@@ -206,10 +205,9 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     public async Task Put_back_names_a_store_that_it_has_not_searched()
     {
         FileStoreOptions options = null!;
-        var site = await NewSite("database", given => options = given).StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite("database", given => options = given).OpenAsync();
         var file = await site.SendAsync(5);
-        await site.Node.StopAsync();
+        await site.StopAsync();
         await site.AskAsync("DELETE FROM ac_file_part");
         Directory.Move(Share, $"{Share} away");
         Directory.CreateDirectory(Share);
@@ -222,7 +220,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task A_file_that_a_restore_lacked_returns_from_the_original_store_also_after_it_was_given_up()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var backup = await site.BackUpAsync();
         File.Delete(Path.Combine(backup, "files", file.Id));
@@ -242,7 +240,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task An_unknown_object_is_not_pruned_while_it_is_the_sound_copy_of_a_damaged_file()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         var current = OnlyObject;
         var unknown = Path.Combine(Directory.CreateDirectory(Path.Combine(Share, "00")).FullName, new string('0', 32));
@@ -261,7 +259,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task A_snapshot_from_any_moment_of_a_repair_finds_the_copy_that_was_finished_later()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.BackUpAsync();
         File.Delete(OnlyObject);
@@ -291,7 +289,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [InlineData(false)]
     public async Task A_copy_that_the_database_takes_for_unfinished_stays_until_the_file_is_sound(bool hasHash)
     {
-        var (site, id) = await MovedToFolderAsync();
+        var (site, id) = await MovedToFolderAsync(withNode: true);
         await site.AskAsync("UPDATE ac_file_object SET state = 'pending'; DELETE FROM ac_file_part");
         if (!hasHash)
             await site.AskAsync("DELETE FROM ac_file_hash");
@@ -338,7 +336,7 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
     [Fact]
     public async Task The_clean_up_leaves_a_former_copy_that_has_become_the_content_since_it_was_listed()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         var file = await site.SendAsync(5);
         await site.RunAsync("files", "move", "--to", "database");
 
@@ -362,9 +360,10 @@ public sealed class SpareCopyTests(ITestOutputHelper output) : FolderSites(outpu
         }
     }
 
-    private async Task<(FileSite Site, string Id)> MovedToFolderAsync(int bytes = 5)
+    private async Task<(FileSite Site, string Id)> MovedToFolderAsync(int bytes = 5, bool withNode = false)
     {
-        var site = await NewSite("database").StartAsync();
+        var site = NewSite("database");
+        await (withNode ? site.StartAsync() : site.OpenAsync());
         await site.MarkedAsync();
         var file = await site.SendAsync(bytes);
         await site.RunAsync("files", "move", "--to", "folder");

@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Cli.Files;
 using ActorCluster.Common;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Cli;
 using Xunit.Abstractions;
 
@@ -15,7 +14,7 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
     {
         var site = await NewSite().StartAsync();
         await site.MarkedAsync();
-        var store = ((RoomFiles)site.Node.Get<IRoomFiles>()).Contents.Stores.External.Single();
+        var store = site.Files.Contents.Stores.External.Single();
         Assert.Equal(TimeSpan.FromSeconds(3), store.MinWarningDuration);
         store.MinWarningDuration = TimeSpan.FromHours(1);
         var blocked = BlockSubfolders();
@@ -33,8 +32,7 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_move_names_the_file_that_its_target_rejects()
     {
-        var site = await NewSite("database").StartAsync();
-        await site.MarkedAsync();
+        var site = await NewSite("database").OpenAsync();
         var file = await site.SendAsync(2048);
         BlockSubfolders();
 
@@ -44,7 +42,7 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_restore_and_the_lock_of_a_move_follow_a_link_to_the_database()
     {
-        var site = await NewSite("database").StartAsync();
+        var site = await NewSite("database").OpenAsync();
         var backup = await site.BackUpAsync();
         var restored = NewSite("database");
         var link = $"sqlite:{await LinkAsync(Path.Combine(site.Folder, "link.db"), restored.Database)}";
@@ -63,7 +61,7 @@ public sealed class UnevenStoreTests(ITestOutputHelper output) : FolderSites(out
     [Fact]
     public async Task A_first_backup_does_not_take_one_that_has_overtaken_it_for_vanished()
     {
-        var site = await NewSite().StartAsync();
+        var site = await NewSite().OpenAsync();
         using var begin = new SemaphoreSlim(0);
         var other = Task.Run(async () =>
         {

@@ -99,7 +99,14 @@ public sealed class ArchiveTests : IDisposable
         await File.WriteAllBytesAsync(_files.PathOf("users.csv"), Encoding.GetEncoding(encoding).GetBytes(csv));
         var archive = _files.Archive(Room("lobby"), Message(1, "ann", "a", ""","reactions":{"👍":["bob"]}"""));
 
-        var report = await _files.ImportAsync(archive, "--users", _files.PathOf("users.csv"));
+        string[] flags = ["--users", _files.PathOf("users.csv")];
+        if (encoding == "latin1")
+        {
+            Assert.Matches("is not UTF-8.*--encoding", (await _files.TryImportAsync(archive, flags)).Said);
+            flags = [.. flags, "--encoding", encoding];
+        }
+
+        var report = await _files.ImportAsync(archive, flags);
 
         Assert.Empty(report["notes"]!.AsArray());
         var message = (await _files.ExportAsync()).Single(line => $"{line["kind"]}" == "message");

@@ -217,7 +217,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task The_tool_applies_the_retention_of_the_nodes_and_waits_for_older_ones()
+    public async Task The_tool_applies_the_retention_of_the_nodes_and_refuses_beside_too_old_ones()
     {
         using var files = new HistoryFiles();
         await using var net = new TestNet(output)
@@ -234,7 +234,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
         Assert.Equal("kept", (await node.Rooms.MessagesAsync("lobby")).Single().Text);
 
         using var store = new TestStore(node.Node.Store);
-        store.Execute($"UPDATE ac_life SET roles = replace(roles, '{HistoryFeature.Capability}', 'other')");
+        store.Execute("UPDATE ac_life SET roles = 'actorcluster:tasks'");
         foreach (
             var flags in (string[][])
                 [
@@ -243,7 +243,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
                 ]
         )
             Assert.Contains(
-                "Node one runs an older release",
+                "Node one runs a release older than 0.5.0",
                 (await files.TryImportAsync(archive, flags)).Said,
                 StringComparison.Ordinal
             );

@@ -64,7 +64,7 @@ public sealed class ImportTests
                 "Node:Link=lob1:2320",
                 "Node:Mode=Controller",
                 "Node:Name=NC",
-                "Notify:Mail:Events=out,lost,link,failover,store,checker,schedule",
+                "Notify:Mail:Events=out,lost,failover,store,schedule,condition",
                 "Notify:Mail:To=ops@example.com",
             ],
             told["settings"]!.AsObject().Select(s => $"{s.Key["Cluster:".Length..]}={s.Value}")
@@ -74,20 +74,72 @@ public sealed class ImportTests
     }
 
     [Theory]
-    [InlineData("東京 1号機;大阪 予備 表", 932)]
-    [InlineData("ｻｰﾊﾞ1", 932)]
-    [InlineData("server主;server副", 932)]
-    [InlineData("東京", 65001)]
-    [InlineData("東京一", 1200)]
-    [InlineData("東京一", 1201)]
-    [InlineData("Général;Gebäude", 28591)]
-    [InlineData("Größe München", 28591)]
-    [InlineData("Ann’s", 1252)]
-    public void A_file_reads_the_same_however_it_was_saved(string words, int page)
+    [InlineData("東京 1号機", "shift_jis", true)]
+    [InlineData("Ann’s Gebäude", "Windows-1252", true)]
+    [InlineData("東京一", "utf-8", false)]
+    [InlineData("東京一", "utf-16", false)]
+    [InlineData("東京一", "utf-16BE", false)]
+    public void A_file_is_read_by_its_byte_order_mark_or_in_the_named_encoding(string words, string name, bool isNamed)
     {
-        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(page) ?? Encoding.GetEncoding(page);
-        foreach (var mark in new[] { [], encoding.GetPreamble() })
-            Assert.Equal($"desc={words}\n", ForeignFile.Decode([.. mark, .. encoding.GetBytes($"desc={words}\r\n")]));
+        var encoding = TextFile.EncodingOf(name, "");
+        var file = new ForeignFile(Cam, [.. encoding.GetPreamble(), .. encoding.GetBytes($"a={words}\r\nb=\rc=")]);
+
+        Assert.Equal([$"a={words}", "b=", "c="], (file with { EncodingName = isNamed ? name : "" }).Lines());
+    }
+
+    [Theory]
+    [InlineData("東京", "shift_jis", false)]
+    [InlineData("Köln", "latin1", false)]
+    [InlineData("Köln", "latin1", true)]
+    [InlineData("plain", "utf-16", false)]
+    public void Another_encoding_is_refused_with_the_way_to_name_it(string words, string name, bool hasMarkOfUtf8)
+    {
+        byte[] mark = hasMarkOfUtf8 ? [.. Encoding.UTF8.Preamble] : [];
+        var file = new ForeignFile(Cam, [.. mark, .. TextFile.EncodingOf(name, "").GetBytes($"desc={words}")]);
+
+        Assert.StartsWith(
+            "cam.ini: the file is not UTF-8. Save it as UTF-8, or name its encoding with Cluster:Import:Encoding,",
+            Assert.Throws<ClusterStartException>(() => ImportResult.FromFiles([file])).Message,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task The_tool_takes_the_encoding_as_a_flag()
+    {
+        using var files = new History.HistoryFiles();
+        var path = files.PathOf(Cam);
+        await File.WriteAllTextAsync(
+            path,
+            await File.ReadAllTextAsync(PathOf(Cam)),
+            TextFile.EncodingOf("shift_jis", "")
+        );
+
+        Assert.Contains(
+            "name its encoding with --encoding",
+            (await ToolTests.RunAsync("import", path)).Said,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "--encoding is 'sjs'",
+            (await ToolTests.RunAsync("import", path, "--encoding", "sjs")).Said,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "東京 1号機",
+            (await ToolTests.RunAsync("import", path, "--encoding", "Shift_JIS")).Said,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void An_XML_file_names_its_own_encoding()
+    {
+        const string Xml = """<?xml version="1.0" encoding="Shift_JIS"?><a><Set name="id">東京</Set></a>""";
+
+        var entries = XmlKeys.Parse(new(Balance, TextFile.EncodingOf("shift_jis", "").GetBytes(Xml)));
+
+        Assert.Equal(["東京"], entries.Single().Values);
     }
 
     [Theory]
@@ -148,20 +200,10 @@ public sealed class ImportTests
             var bytes = clean.ToList();
             bytes.RemoveRange(random.Next(clean.Length - 20), random.Next(20));
             bytes[random.Next(bytes.Count)] = i % 2 == 0 ? (byte)random.Next(256) : clean[random.Next(clean.Length)];
-            var thrown = Record.Exception(() =>
-                ImportResult.FromFiles([new ForeignFile(file, ForeignFile.Decode([.. bytes]))])
-            );
+            var thrown = Record.Exception(() => ImportResult.FromFiles([new ForeignFile(file, [.. bytes])]));
             Assert.True(thrown is null or ClusterStartException, $"{i}: {thrown}");
         }
     }
-
-    [Fact]
-    public void A_comment_from_another_editor_garbles_nothing() =>
-        Assert.EndsWith(
-            "東京",
-            ForeignFile.Decode([.. Encoding.Latin1.GetBytes(" ; Köln\n"), .. "desc=東京"u8]),
-            StringComparison.Ordinal
-        );
 
     [Fact]
     public void A_start_says_what_is_missing_and_the_section_comes_before_the_file()
@@ -254,7 +296,9 @@ public sealed class ImportTests
     {
         var text = File.ReadAllText(PathOf(file));
         Assert.Contains(clean, text, StringComparison.Ordinal);
-        return ImportResult.FromFiles([new ForeignFile(file, text.Replace(clean, typed, StringComparison.Ordinal))]);
+        var changed = text.Replace(clean, typed, StringComparison.Ordinal)
+            .Replace("ISO-8859-1", "UTF-8", StringComparison.Ordinal);
+        return ImportResult.FromFiles([new ForeignFile(file, Encoding.UTF8.GetBytes(changed))]);
     }
 
     private static string PathOf(string file) => Path.Combine(AppContext.BaseDirectory, "Import", file);

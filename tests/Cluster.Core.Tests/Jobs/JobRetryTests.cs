@@ -24,24 +24,11 @@ public sealed class JobRetryTests(ITestOutputHelper output)
 
     private readonly Provider _provider = new();
 
-    [Fact]
-    public void The_defaults_are_three_attempts_in_five_seconds_and_a_kind_can_have_its_own()
-    {
-        Assert.Equal([1, 4, null], Pauses(own: null, 3));
-        Assert.Equal([5, 20, 80, 300, 300], Pauses(s_patient, 5));
-        Assert.Equal([1_800, 1_800, null], Pauses(new() { Backoff = TimeSpan.FromMinutes(30) }, 3));
-
-        static IEnumerable<double?> Pauses(JobKindOptions? own, int count) =>
-            Enumerable
-                .Range(0, count)
-                .Select(failures => new RetryPolicy("mail", own, new()).PauseAfter(failures)?.TotalSeconds);
-    }
-
     [Theory]
     [InlineData("Backoff", "0", "Cluster:JobKinds:mail:Backoff is 00:00:00; give 1s to 24h.")]
     [InlineData("Backoff", "365 days", "Cluster:JobKinds:mail:Backoff is 365.00:00:00; give 1s to 24h.")]
     [InlineData("Attempts", "0", "Cluster:JobKinds:mail:Attempts is 0; give 1 to 1000.")]
-    [InlineData("Timeout", "48:00:00", "would be read as days")]
+    [InlineData("Timeout", "48:00:00", "would be read as 48 days")]
     [InlineData("Timeout", " 2 Min ", null)]
     public void A_setting_is_read_as_typed_or_rejected_in_one_line(string key, string value, string? error)
     {
@@ -111,7 +98,7 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         var delayed = ann.Get<IDelayedJobs>();
         var late = await delayed.SubmitAfterAsync(TimeSpan.FromDays(300), "mail", "late");
         var before = DateTimeOffset.UtcNow;
-        var soon = Guid.Parse((await ann.TryAsync("submit-later", "kind=mail", "input=soon", "delay=2s")).Reason);
+        var soon = Guid.Parse((await ann.TryAsync("submit", "kind=mail", "input=soon", "delay=2s")).Reason);
         var past = await Assert.ThrowsAsync<ArgumentException>(() =>
             delayed.SubmitAfterAsync(TimeSpan.FromMinutes(-5), "mail")
         );
@@ -156,6 +143,29 @@ public sealed class JobRetryTests(ITestOutputHelper output)
         );
         _provider.IsAway = false;
         await TestCluster.UntilAsync("nothing is left to warn of", () => ann.Status.Findings.IsEmpty);
+    }
+
+    [Fact]
+    public async Task By_default_a_job_outlasts_three_failures_and_who_stops_waiting_learns_the_last_error()
+    {
+        await using var net = NewNet(new() { BackoffMax = TimeSpan.FromSeconds(1) });
+        var jobs = (await net.StartInOrderAsync("ann"))[0].Get<IJobs>();
+        _provider.IsAway = true;
+        var id = await jobs.SubmitAsync("mail", "one");
+        using var patience = new CancellationTokenSource();
+        var waiting = jobs.WaitAsync(id, patience.Token);
+        await TestCluster.UntilAsync<Job?>(
+            "it has failed four times, or for good",
+            () => jobs.FindAsync(id),
+            job => job is { Attempts: > 4 } or { HasEnded: true }
+        );
+
+        await patience.CancelAsync();
+        _provider.IsAway = false;
+
+        var cancelled = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+        Assert.EndsWith("IOException: Connection refused", cancelled.Message, StringComparison.Ordinal);
+        Assert.Equal(JobState.Done, (await jobs.WaitAsync(id))!.State);
     }
 
     [Fact]

@@ -50,7 +50,8 @@ public abstract class JobTests(ITestOutputHelper output, string? postgres) : IAs
         Assert.Equal(("ann", "bob"), (kept.Node, delegated.Node));
 
         await nodes[1].CrashAsync();
-        await jobs.SubmitAsync(Kind, "again", delegated.Id);
+        await jobs.SubmitAsync(Kind, "waits once", delegated.Id);
+        await Assert.ThrowsAsync<ArgumentException>(() => jobs.SubmitAsync(Kind, "another", delegated.Id));
         var done = await EndedAsync(jobs, delegated.Id);
         Assert.Equal(
             (JobState.Done, "ann", 2, $"{done.Id} waits once"),

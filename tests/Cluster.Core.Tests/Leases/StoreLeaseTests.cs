@@ -16,7 +16,8 @@ public abstract class StoreLeaseTests : LeaseConformance
             akka { loglevel = OFF, stdout-loglevel = OFF }
             actorcluster {
               {{StoreSetting}}
-              lease { lease-class = "ActorCluster.Leases.StoreLease, ActorCluster.Core", heartbeat-interval = 500ms, heartbeat-timeout = 6s, lease-operation-timeout = 30s }
+              lease.lease-class = "ActorCluster.Leases.StoreLease, ActorCluster.Runtime"
+              lease { heartbeat-interval = 500ms, heartbeat-timeout = 6s, lease-operation-timeout = 30s }
             }
             """;
 

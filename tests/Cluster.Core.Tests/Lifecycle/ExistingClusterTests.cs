@@ -347,7 +347,7 @@ public sealed class ExistingClusterTests(ITestOutputHelper output)
     {
         await using var cluster = new StockCluster(output);
         var provider =
-            "akka.cluster.downing-provider-class = \"ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core\"";
+            "akka.cluster.downing-provider-class = \"ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Runtime\"";
         var node = await cluster.StartAsync(akka => akka.AddHocon(provider, HoconAddMode.Prepend).WithChatRooms());
         await StockCluster.ReadyAsync(node);
 

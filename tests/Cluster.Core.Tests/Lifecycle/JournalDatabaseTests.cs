@@ -5,6 +5,7 @@ using Akka.Cluster.Hosting;
 using Akka.Hosting;
 using Akka.Persistence.Sql.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Tests.Lifecycle;
 
@@ -107,6 +108,34 @@ public sealed class JournalDatabaseTests
             "Cluster:Node:Link is ignored",
             Assert.Single(ClusterNode.GetOrAdd(akka).SettingWarnings),
             StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_hosts_section_is_read_beside_keys_of_the_application(bool namesStore)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Configuration["Cluster:Secret"] = "the operator's secret";
+        builder.Configuration["Cluster:Retention:JournalAge"] = "30 days";
+        builder.Configuration["Cluster:Node:Name"] = "first";
+        builder.Configuration["Cluster:SeedNodes:0"] = "akka.tcp://shop@10.0.0.1:4053";
+        builder.Services.AddClusterServices();
+        builder.Services.AddAkka("shop", akka =>
+        {
+            akka.WithClustering().WithSqlPersistence("Data Source=shop.db", "SQLite.MS");
+            if (namesStore)
+                akka.WithClusterStore(ExistingClusterTests.Section(("Sqlite", "chat.db")));
+            akka.WithChatRooms();
+        });
+        using var host = builder.Build();
+
+        var options = host.Services.GetRequiredService<OptionsFeature>().Options;
+
+        Assert.Equal(
+            ("the operator's secret", TimeSpan.FromDays(30), "first", namesStore ? "chat.db" : "shop.db"),
+            (options.Secret, options.Retention.JournalAge, options.Node.Name, Path.GetFileName(options.Store.Sqlite))
         );
     }
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using ActorCluster.Hosting;
-using ActorCluster.Legacy;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorCluster.Tests.Membership;

@@ -54,14 +54,14 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
 
     [Theory]
     [InlineData("429 Too Many Requests|Retry-After: 120", "429. The next attempt waits 120 s for its Retry-After.")]
-    [InlineData("503 Unavailable|retry-after:  1.5 ", "503. The next attempt waits 2 s for its Retry-After.")]
+    [InlineData("503 Unavailable|retry-after:  2 ", "503. The next attempt waits 2 s for its Retry-After.")]
     [InlineData(
-        "429 Too Many Requests|Retry-After: 9999999999",
+        "429 Too Many Requests|Retry-After: 999999999",
         "429. The next attempt waits 3600 s for its Retry-After."
     )]
     [InlineData(
         "429 Too Many Requests|Retry-After: 7|Retry-After: 9",
-        "429. The next attempt waits 9 s for its Retry-After."
+        "429. The next attempt waits 7 s for its Retry-After."
     )]
     [InlineData(
         "503 Unavailable|Retry-After: Thu, 25 Feb 2021 15:03:10 GMT",
@@ -76,6 +76,7 @@ public sealed class WebhookDeliveryTests(ITestOutputHelper output) : IDisposable
         "503. The next attempt waits 45 s for its Retry-After."
     )]
     [InlineData("503 Unavailable|Retry-After: Mon, 01 Jan 2001 08:00:45 GMT", "503.")]
+    [InlineData("429 Too Many Requests|Retry-After: 1.5", "429.")]
     [InlineData("429 Too Many Requests|Retry-After: -5", "429.")]
     [InlineData("429 Too Many Requests|Retry-After: NaN", "429.")]
     [InlineData("429 Too Many Requests|Retry-After:", "429.")]

@@ -63,15 +63,14 @@ public sealed class QueryTests(ITestOutputHelper output)
         var store = new TestStore(ann.Node.Store);
         store.Execute(
             """
-            DROP TRIGGER ac_tags_own_event; DELETE FROM ac_migration WHERE feature = 'journal' AND number = 2;
+            DELETE FROM ac_migration WHERE feature = 'journal' AND number = 2;
             UPDATE ac_tags SET ordering_id = (SELECT ordering FROM ac_journal WHERE persistence_id = 'room/room0') WHERE tag = 'green'
             """
         );
 
         await (ann = net.Start("ann")).ServesWithAsync();
-        store.Execute("INSERT INTO ac_tags VALUES(1, 'blue', 'order', 1)"); // As such a node writes during a rolling update.
 
-        foreach (var tag in (string[])["red", "green", "blue"])
+        foreach (var tag in (string[])["red", "green"])
             Assert.Equal(
                 ["paid"],
                 await ReadAsync(

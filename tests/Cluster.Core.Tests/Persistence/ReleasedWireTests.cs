@@ -5,10 +5,7 @@ namespace ActorCluster.Tests.Persistence;
 /// <summary>Journals hold these bytes, and nodes of a released build send and expect them.</summary>
 public sealed class ReleasedWireTests
 {
-    private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38", "4d68e22b"];
-
-    /// <summary>The manifests that the next release must record.</summary>
-    private static readonly string[] s_unreleased = ["controller.get-status.v1", "controller.status.v1"];
+    private static readonly string[] s_releases = ["54aa57a", "e811d33", "5bcfbd38", "4d68e22b", "acea21bf"];
 
     public static TheoryData<string> Releases => [.. s_releases];
 
@@ -40,7 +37,6 @@ public sealed class ReleasedWireTests
             WireSamples
                 .Types.SelectMany(type => type.Manifests)
                 .Except(Recorded(s_releases[^1]).Select(line => line.Split(' ')[0]))
-                .Except(s_unreleased)
         );
 
     [Fact]

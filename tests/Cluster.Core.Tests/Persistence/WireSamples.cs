@@ -1,6 +1,7 @@
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
+using ActorCluster.Controller;
 using ActorCluster.Entities;
 using ActorCluster.Hooks;
 using ActorCluster.Media;
@@ -16,7 +17,7 @@ namespace ActorCluster.Tests.Persistence;
 /// A value of every wire type with every field set, and every member of each enumeration that is sent as a number.
 /// </summary>
 /// <remarks>
-/// <c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.
+/// <c>tests/releases/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.
 /// </remarks>
 internal static class WireSamples
 {
@@ -135,7 +136,7 @@ internal static class WireSamples
         new MediaRequest.Stop(),
     ];
 
-    /// <summary>Never changed: <c>promise/releases/54aa57a/wire.txt</c> has a line for each.</summary>
+    /// <summary>Never changed: <c>tests/releases/recorded/54aa57a/wire.txt</c> has a line for each.</summary>
     public static readonly object[] Of54aa57a =
     [
         .. s_events.Select(happened => new StoredEvent(happened, 21, s_id, 22) { Messages = 23, Fingerprint = 24 }),
@@ -267,7 +268,7 @@ internal static class WireSamples
         new ConferenceCommand.Reschedule("ann", DateTimeOffset.FromUnixTimeMilliseconds(83)),
     ];
 
-    /// <summary>Never changed: <c>promise/releases/e811d33/wire.txt</c> has a line for each.</summary>
+    /// <summary>Never changed: <c>tests/releases/recorded/e811d33/wire.txt</c> has a line for each.</summary>
     public static readonly object[] OfE811d33 =
     [
         .. Of54aa57a,
@@ -376,7 +377,7 @@ internal static class WireSamples
         new ManageCommand("ann", RoomAct.Invite, "bob") { ReplacesInvitation = true },
     ];
 
-    /// <summary>Never changed: <c>promise/releases/5bcfbd38/wire.txt</c> has a line for each.</summary>
+    /// <summary>Never changed: <c>tests/releases/recorded/5bcfbd38/wire.txt</c> has a line for each.</summary>
     public static readonly object[] Of5bcfbd38 =
     [
         .. OfE811d33,
@@ -502,7 +503,7 @@ internal static class WireSamples
         new DeleteRoomCommand("ann"),
     ];
 
-    /// <summary>Never changed: <c>promise/releases/4d68e22b/wire.txt</c> has a line for each.</summary>
+    /// <summary>Never changed: <c>tests/releases/recorded/4d68e22b/wire.txt</c> has a line for each.</summary>
     public static readonly object[] Of4d68e22b =
     [
         .. Of5bcfbd38,
@@ -547,6 +548,41 @@ internal static class WireSamples
         new PresenceBatch([.. Of54aa57a.OfType<PresenceAnnouncement>(), .. Of54aa57a.OfType<PresenceWatch>()]),
     ];
 
+    /// <summary>Never changed: <c>tests/releases/recorded/acea21bf/wire.txt</c> has a line for each.</summary>
+    public static readonly object[] OfAcea21bf =
+    [
+        .. Of4d68e22b,
+        new StoredEvent(
+            new SaidEvent("ann", "text")
+            {
+                Reply = 232,
+                IsInRoom = true,
+                Files = [new RoomFile("id", "plan.png", "image/png", 233) { Thumbnail = new("small", 234, 235) }],
+            },
+            236,
+            s_id,
+            237
+        )
+        {
+            Import = new(239, 240),
+        },
+        new RoomCall(
+            "raku",
+            241,
+            new SayCommand("ann", "text")
+            {
+                Reply = 242,
+                IsInRoom = true,
+                Files = ["id"],
+                Thumbnails = new Dictionary<string, Thumbnail> { ["id"] = new("small", 243, 244) },
+            },
+            s_id,
+            245
+        ),
+        new NodeController.GetStatus(),
+        new NodeController.Status("node7", 246, ["daily", "news"]),
+    ];
+
     /// <summary>The lines of a release's <c>wire.txt</c>, as this build writes them.</summary>
     public static IEnumerable<string> LinesOf(string release) =>
         (
@@ -556,6 +592,7 @@ internal static class WireSamples
                 "e811d33" => OfE811d33,
                 "5bcfbd38" => Of5bcfbd38,
                 "4d68e22b" => Of4d68e22b,
+                "acea21bf" => OfAcea21bf,
                 _ => throw new ArgumentException($"There are no samples for {release}.", nameof(release)),
             }
         ).Select(LineOf);

@@ -5,7 +5,7 @@ namespace ActorCluster.Tests.Presence;
 public sealed class PresenceBatchesTests
 {
     [Fact]
-    public void Messages_for_one_node_travel_together_unless_it_is_unknown_gone_or_of_an_older_release()
+    public void Messages_for_one_node_travel_together_unless_it_is_unknown_or_gone()
     {
         List<string> sent = [];
         var batches = new PresenceBatches(

@@ -227,7 +227,7 @@ public abstract class MentionTests(MentionTests.Node node)
 
         using var later = new RoomJournal(
             node.Store.Address,
-            TimeSpan.FromDays(1),
+            () => new(TimeSpan.FromDays(1), 0),
             new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(2))
         );
         Assert.Empty(

@@ -156,6 +156,7 @@ public abstract class OwnRoomsTests : IDisposable
         Assert.Equal(["ann", "bob"], await rooms.MembersAsync("raku", limit: 2));
         Assert.Equal(["eve"], await rooms.MembersAsync("raku", "bob"));
 
+        await rooms.DoAsync("raku", "bob", RoomAct.Moderator, "ann");
         await rooms.LeaveAsync("raku", "bob");
         await rooms.LeaveAsync(budget, "bob"); // He declines.
         Assert.Equal([RoomName.Direct("bob", "eve")], (await rooms.RoomsOfAsync("bob")).Select(r => r.Room));

@@ -320,9 +320,7 @@ public sealed class RoomActorTests : TestKit
         using var asItWas = new TestStore();
         var late = new TaskCompletionSource();
         using var slow = new RoomJournal(asItWas.Address with { BeforeAccess = () => late.Task });
-        var room = Sys.ActorOf(
-            ChatRoomActor.PropsOf("raku", new RoomActorSetup(slow, new EventRetention(TimeSpan.Zero, 0)))
-        );
+        var room = Sys.ActorOf(ChatRoomActor.PropsOf("raku", new RoomActorSetup(slow)));
         room.Tell(new RoomQuery("raku", 0, "u1"), TestActor);
         for (var i = 1; i <= SnapshotRule.TailMax; i++)
             Tell(room, i, new JoinCommand($"u{i}"));
@@ -483,7 +481,7 @@ public sealed class RoomActorTests : TestKit
 
     private IActorRef Start(string? name = null) =>
         Sys.ActorOf(
-            ChatRoomActor.PropsOf("raku", new RoomActorSetup(_journal, new EventRetention(TimeSpan.Zero, 0))),
+            ChatRoomActor.PropsOf("raku", new RoomActorSetup(_journal)),
             name is null ? null : $"{name}-{++_number}"
         );
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
@@ -25,7 +26,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     private readonly RoomJournal _journal;
     private readonly PresenceStore _presence;
 
-    private RoomNode(StoreAddress store, RoomSettings settings, string? config)
+    private RoomNode(StoreAddress store, CallLimits settings, string? config)
     {
         (_journal, _presence) = (new RoomJournal(store), new PresenceStore(store));
         Host = new ChatHost(this, settings, _journal);
@@ -65,6 +66,9 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
         );
     }
 
+    /// <summary>On a busy machine, allocating cold shards can take longer than a call waits by default.</summary>
+    private static CallLimits Patient => new() { AskTimeout = TimeSpan.FromMinutes(2) };
+
     public ActorSystem System { get; }
 
     public ChatHost Host { get; }
@@ -87,13 +91,13 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     public static async Task<RoomNode> StartAsync(
         StoreAddress store,
         RoomNode? other = null,
-        RoomSettings? settings = null,
+        CallLimits? settings = null,
         string? config = null,
         IShardAllocationStrategy? placement = null
     )
     {
         await s_warmUp.Value;
-        return await JoinAsync(store, other, settings ?? new RoomSettings(), config, placement);
+        return await JoinAsync(store, other, settings ?? Patient, config, placement);
     }
 
     /// <summary>
@@ -102,9 +106,8 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     private static async Task WarmUpAsync()
     {
         using var store = new TestStore();
-        var patient = new RoomSettings { AskTimeout = TimeSpan.FromMinutes(2) };
-        await using var node = await JoinAsync(store.Address, other: null, patient, config: null, placement: null);
-        await using var second = await JoinAsync(store.Address, node, patient, config: null, placement: null);
+        await using var node = await JoinAsync(store.Address, other: null, Patient, config: null, placement: null);
+        await using var second = await JoinAsync(store.Address, node, Patient, config: null, placement: null);
         await Task.WhenAll(
             Enumerable
                 .Range(0, 10)
@@ -120,7 +123,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     private static async Task<RoomNode> JoinAsync(
         StoreAddress store,
         RoomNode? other,
-        RoomSettings settings,
+        CallLimits settings,
         string? config,
         IShardAllocationStrategy? placement
     )

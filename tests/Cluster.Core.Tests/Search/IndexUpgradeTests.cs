@@ -17,7 +17,7 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
     {
         using var store = new TestStore();
         await RestoreAsync(store);
-        var (former, current) = (IndexTables.Previous(store.Address), new IndexTables(store.Address));
+        var current = new IndexTables(store.Address);
         var sizes = new IndexSizes
         {
             Small = 100,
@@ -27,14 +27,11 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
         using var journal = new RoomJournal(store.Address);
         var search = new MessageSearch(journal) { Sizes = sizes, ExpectsIndex = true };
         await using var indexer = new SearchIndexer(store.Address, sizes);
-        Assert.NotEqual(0L, store.Execute($"SELECT count(*) FROM {former.Parts}"));
 
-        await AssertAnswersAsync();
-        await indexer.DropPreviousIndexAsync(default);
         do await AssertAnswersAsync();
         while (await indexer.StepAsync(default));
 
-        Assert.Equal(0L, store.Execute($"SELECT count(*) FROM {former.Parts}"));
+        Assert.Equal(0L, store.Execute("SELECT count(*) FROM ac_search_part"));
         Assert.InRange((long)store.Execute($"SELECT max(last_position) FROM {current.Segments}")!, 2_048, 9_999);
 
         async Task AssertAnswersAsync()
@@ -43,52 +40,6 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
             Assert.Equal(["ask @Mia Park about the ｶﾒﾗ"], await FindAsync(search, "kim", "カメラ"));
             Assert.Equal(["the plan"], await FindAsync(search, "ann", "plan.bin"));
         }
-    }
-
-    [Fact]
-    public async Task The_index_of_0_2_1_stays_until_the_last_node_that_builds_it_has_left()
-    {
-        await using var net = new TestNet(output)
-        {
-            With = akka =>
-            {
-                var features = CoreFeatures.Of(akka);
-                features.Get<SearchFeature>().Search.Sizes = new()
-                {
-                    Small = 1,
-                    PollInterval = TimeSpan.FromMilliseconds(20),
-                };
-                if (features.State.Name == "old")
-                    features.State.Capabilities.Add(SearchFeature.PreviousIndexCapability);
-            },
-        };
-        var nodes = await net.StartInOrderAsync("new", "old");
-        await TestCluster.UntilAsync(
-            "the new node has read the old one's row",
-            () => nodes[0].Node.Snapshot.Members.Count(),
-            found => found == 2
-        );
-        var store = nodes[0].Node.Store;
-        var (former, current, reader) = (IndexTables.Previous(store), new IndexTables(store), new StoreReader(store));
-        await using (var line = new StoreConnection(store))
-            await line.TransactAsync(db =>
-                db.RunAsync($"INSERT INTO {former.Segments} VALUES(1, 1, 0, 1, 2, 0, 0, 0, 0, 0)")
-            );
-
-        await TestNet.AnswerAsync(() => nodes[0].Rooms.JoinAsync("lobby", "ann"));
-        await TestCluster.UntilAsync(
-            "the new index is built",
-            () => current.ReadLiveSegmentsAsync(reader),
-            segments => segments.Count > 0
-        );
-        Assert.Single(await former.ReadLiveSegmentsAsync(reader));
-
-        await nodes[1].StopAsync();
-        await TestCluster.UntilAsync(
-            "the former index is dropped",
-            () => former.ReadLiveSegmentsAsync(reader),
-            segments => segments.Count == 0
-        );
     }
 
     [Fact]

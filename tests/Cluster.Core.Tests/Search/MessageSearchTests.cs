@@ -5,6 +5,7 @@ using ActorCluster.Storage;
 using ActorCluster.Tests.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
+using ActorCluster.Upgrades;
 
 namespace ActorCluster.Tests.Search;
 
@@ -177,7 +178,6 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await _journal.AddAsync("lobby", [new SaidEvent("eve", "secret"), .. Chatter(90)]);
         await IndexAsync(_sizes);
         var (journal, erasures) = (_store.Address.Table("ac_journal"), _store.Address.Table("ac_erasure"));
-        var before = await _tables.ReadLiveSegmentsAsync(new StoreReader(_store.Address));
         _store.Execute($"INSERT INTO {erasures} VALUES('eve', 1000, 0, 0, 0, '')");
         await IndexAsync(_sizes);
 
@@ -186,10 +186,10 @@ public abstract class MessageSearchTests : IAsyncLifetime
         );
         _store.Execute($"UPDATE {erasures} SET done = 1");
         Assert.True(await IsListedAsync("secret"));
+        Upgrade();
         await IndexAsync(_sizes);
 
         Assert.False(await IsListedAsync("secret"));
-        Assert.Equal([before[0]], before.Except(await _tables.ReadLiveSegmentsAsync(new StoreReader(_store.Address))));
     }
 
     [Fact]
@@ -206,6 +206,7 @@ public abstract class MessageSearchTests : IAsyncLifetime
         await line.TransactAsync(db => db.RunAllAsync(_tables.Hold(2, 60)));
 
         _store.Execute($"INSERT INTO {_store.Address.Table("ac_erasure")} VALUES('eve', 1000, 0, 0, 1, '')");
+        Upgrade();
         await IndexAsync(_sizes);
         await _journal.AddAsync("lobby", new DeletedEvent("ann", 53));
         await IndexAsync(_sizes with { RebuildAfter = TimeSpan.Zero }); // Notes the deletion.
@@ -228,29 +229,6 @@ public abstract class MessageSearchTests : IAsyncLifetime
 
         Assert.Equal(1, Convert.ToInt32(_store.Execute(_tables.CountOutdated)));
         Assert.Equal([2], await FindAsync("needle"));
-    }
-
-    [Fact]
-    public async Task An_erasure_waits_for_the_index_of_0_2_1_too_until_that_is_dropped()
-    {
-        var former = IndexTables.Previous(_store.Address);
-        await _journal.AddAsync("lobby", Chatter(10));
-        await IndexAsync(_sizes);
-        Assert.Equal(0, Count(former.Segments));
-        _store.Execute($"INSERT INTO {former.Segments} SELECT * FROM {_tables.Segments}");
-        _store.Execute($"INSERT INTO {former.Parts} SELECT * FROM {_tables.Parts}");
-        await using var line = new StoreConnection(_store.Address);
-        await using var indexer = new SearchIndexer(_store.Address, _sizes);
-
-        await line.TransactAsync(db => db.RunAllAsync([.. _tables.Hold(2, 3), .. _tables.ReleaseHolds]));
-        Assert.Equal(2, Outdated());
-        await IndexAsync(_sizes);
-        Assert.Equal(1, Outdated());
-        await indexer.DropPreviousIndexAsync(default);
-
-        Assert.Equal((0, 0, 1), (Outdated(), Count(former.Parts), Count(_tables.Segments)));
-
-        int Outdated() => Convert.ToInt32(_store.Execute(_tables.CountOutdated));
     }
 
     [Fact]
@@ -366,6 +344,14 @@ public abstract class MessageSearchTests : IAsyncLifetime
             orderby item.AtUnixMs descending
             select (room, item.Seq),
         ];
+
+    private void Upgrade()
+    {
+        foreach (
+            var statement in FirstSearchIndex.Create(_store.Address).Concat(FirstSearchIndex.Retire(_store.Address))
+        )
+            _store.Execute(statement);
+    }
 
     private async Task IndexAsync(IndexSizes sizes)
     {

@@ -1,4 +1,3 @@
-using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using Akka.Hosting;
@@ -101,24 +100,6 @@ public sealed class ClusterOptionsTests
             refused
                 .Message.Split('\n')
                 .Select(line => line["Cluster:".Length..line.IndexOf(' ', StringComparison.Ordinal)])
-        );
-    }
-
-    [Fact]
-    public void Keys_of_the_former_engine_are_passed_over_and_named()
-    {
-        var section = Section([
-            .. s_good,
-            ("Node:ControlLink", "10.0.0.1:8092"),
-            ("Times:RebalanceDelay", "00:00:01"),
-            ("Downing:Unstable", "a"),
-            ("Downing:Unstable:0", "b"),
-        ]);
-        Assert.Equal(
-            (0, "Cluster:Downing:Unstable Cluster:Node:ControlLink Cluster:Times"),
-            ClusterOptionsBinder.Bind(new ClusterOptions(), section) is var (faults, ignored, _)
-                ? (faults.Length, string.Join(' ', ignored.Order(StringComparer.Ordinal)))
-                : default
         );
     }
 

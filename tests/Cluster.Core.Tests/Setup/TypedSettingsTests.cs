@@ -47,28 +47,27 @@ public sealed class TypedSettingsTests(ITestOutputHelper output) : IDisposable
     [InlineData("Secret_FILE", "utf-16", "\r\n")]
     public void A_secret_may_come_from_a_file(string key, string encoding, string lineEnd)
     {
-        File.WriteAllText(_file, $"what the file holds{lineEnd}", Encoding.GetEncoding(encoding));
-        Assert.Equal("what the file holds", Read($$"""{"{{key}}":"{{FileInJson}}"}""").Secret);
+        File.WriteAllText(_file, $"what the file{lineEnd}holds{lineEnd}", Encoding.GetEncoding(encoding));
+        Assert.Equal("what the file\nholds", Read($$"""{"{{key}}":"{{FileInJson}}"}""").Secret);
     }
 
     [Theory]
-    [InlineData("""{"Node":{"FrozenMax":"30"} }""", "Cluster:Node:FrozenMax is '30', which is read as 30 days.")]
+    [InlineData("""{"Node":{"FrozenMax":"30"} }""", "Cluster:Node:FrozenMax is '30', which would be read as 30 days.")]
     [InlineData(
         """{"Retention":{"JournalAge":"48:00:00"} }""",
-        "Cluster:Retention:JournalAge is '48:00:00', which is read as 48 days."
+        "Cluster:Retention:JournalAge is '48:00:00', which would be read as 48 days."
     )]
     [InlineData(
         """{"Limits":{"PassivateAfter":"02:00"} }""",
-        "Cluster:Limits:PassivateAfter is '02:00', which is read as 2 hours and 0 minutes."
+        "Cluster:Limits:PassivateAfter is '02:00', which would be read as 2 hours and 0 minutes."
     )]
-    [InlineData(
-        """{"Secret":"FILE"}""",
-        "Cluster:Secret is the path of a file, and that path itself is used as the value."
-    )]
-    public void What_is_probably_a_mistake_keeps_its_meaning_and_is_warned_of(string json, string warning) =>
+    [InlineData("""{"Secret":"FILE"}""", "Cluster:Secret is the path of a file.")]
+    public void A_recognized_mistake_stops_the_start(string json, string error) =>
         Assert.StartsWith(
-            warning,
-            Assert.Single(NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)).SettingWarnings),
+            error,
+            Assert
+                .Throws<ClusterStartException>(() => NodeOf(json.Replace("FILE", FileInJson, StringComparison.Ordinal)))
+                .Message,
             StringComparison.Ordinal
         );
 

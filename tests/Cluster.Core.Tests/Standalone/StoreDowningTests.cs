@@ -149,7 +149,7 @@ public sealed class StoreDowningTests : IAsyncLifetime
                 "plain",
                 $$"""
                 akka { loglevel = OFF, stdout-loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0, applied-adapters = [trttl] } }
-                akka.cluster.downing-provider-class = "ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Core"
+                akka.cluster.downing-provider-class = "ActorCluster.Standalone.StoreDowningProvider, ActorCluster.Runtime"
                 akka { {{akka}} }
                 actorcluster { {{settings}} }
                 """

@@ -17,12 +17,15 @@ public sealed class LibpqMeaningTests
     [InlineData("host=db sslrootcert='FILE'", SslMode.Prefer, true)]
     [InlineData("Host=db;SSL Mode=Require;Root Certificate=FILE", SslMode.Require, true)]
     [InlineData("Host=db;SSL Mode=Require", SslMode.Require, false)]
-    public void A_root_certificate_verifies_the_server_or_causes_a_warning(string text, SslMode mode, bool warns)
+    public void A_root_certificate_verifies_the_server_or_is_rejected(string text, SslMode mode, bool isRejected)
     {
         var store = new StoreOptions { Postgres = text.Replace("FILE", s_file, StringComparison.Ordinal) };
 
         Assert.Equal(mode, PostgresConnectionString.Parse(store.Postgres).SslMode);
-        Assert.Equal(warns, store.Warnings().Any(line => line.Contains("root certificate", StringComparison.Ordinal)));
+        Assert.Equal(
+            isRejected,
+            store.Validate().Any(line => line.Contains("root certificate", StringComparison.Ordinal))
+        );
     }
 
     [Theory]

@@ -86,6 +86,7 @@ internal sealed class TestStore : IDisposable
                     .. NotifyCommands.Statements(Address),
                     .. DirectoryNames.Statements(Address),
                     .. RoomSchema.ForConversations(Address),
+                    .. RoomSchema.ForBlockers(Address),
                     .. FileTables.Statements(Address),
                     .. FileTables.StatementsForStores(Address),
                     .. FileTables.StatementsForHashes(Address),

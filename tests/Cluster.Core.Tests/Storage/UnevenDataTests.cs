@@ -47,6 +47,8 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         ),
         new("MembershipsAsync", (s, _) => Count(s.MembershipsAsync("bot", [("7", 0)]))),
         new("BlockedByAsync", (s, _) => Count(s.BlockedByAsync("star", "user7"))),
+        new("BlockersOfAsync", (s, _) => Count(s.BlockersOfAsync("user7"))),
+        new("ClaimsAsync", (s, _) => Count(s.ClaimsAsync("user7"))),
         new("BlockedInvitationAsync", (s, _) => Count(s.BlockedInvitationAsync("star", "7"))) { FindsNothing = true },
         new("InvitersAsync", (s, _) => Count(s.InvitersAsync("star", "7"))) { FindsNothing = true },
         new("ReadAsync", (s, _) => Count(s.ReadAsync(Hall, 100, 50))),
@@ -151,6 +153,8 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
                 FROM ac_journal WHERE persistence_id = 'room/{Hall}';
             INSERT INTO ac_block SELECT 'star', 'user' || n FROM generate_series(1, 20) n;
             INSERT INTO ac_block VALUES('user4', 'ann');
+            INSERT INTO ac_block SELECT 'shy', 'other' || n FROM generate_series(1, {size}) n;
+            INSERT INTO ac_claims SELECT 'user' || n, 'data' FROM generate_series(1, {size}) n;
             INSERT INTO ac_display_name SELECT 'user' || n, 'User ' || n FROM generate_series(1, {size}) n;
             INSERT INTO ac_notify VALUES('room/{Hall}', 'user2', {(int)NotifyLevel.All}, 0);
             INSERT INTO ac_job(id, kind, state, since, due, trace, input)

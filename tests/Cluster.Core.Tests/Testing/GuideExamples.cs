@@ -17,13 +17,13 @@ public sealed class GuideExamples(ITestOutputHelper output)
         await using var cluster = new TestCluster(output);
         var nodes = await cluster.StartInOrderAsync("ann", "bob");
         var order = Guid.NewGuid();
-        await nodes[0].Rooms.JoinAsync("orders", "clerk");
-        var first = await nodes[0].Rooms.SayAsync("orders", "clerk", "On its way.", once: order);
+        var room = RoomName.Direct("clerk", "customer");
+        var first = await nodes[0].Rooms.SayAsync(room, "clerk", "On its way.", once: order);
 
         await nodes[0].CrashAsync();
         await nodes[1].ServesWithAsync();
 
-        Assert.Equal(first, await nodes[1].Rooms.SayAsync("orders", "clerk", "On its way.", once: order));
+        Assert.Equal(first, await nodes[1].Rooms.SayAsync(room, "clerk", "On its way.", once: order));
     }
 
     [Fact]

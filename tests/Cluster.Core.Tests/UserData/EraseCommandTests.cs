@@ -17,7 +17,8 @@ public sealed class EraseCommandTests
 
     [Theory]
     [InlineData("", "create bob; join eve; leave eve; erase", "")]
-    [InlineData("", "create eve; join bob; erase", "left eve, owner bob, erased eve")]
+    [InlineData("", "create eve; join bob; erase", "left eve, member bob, erased eve")]
+    [InlineData("", "create eve; join bob; moderator eve bob; erase", "left eve, owner bob, erased eve")]
     [InlineData("", "create bob; join eve; guest bob eve; leave eve; erase; join eve", "joined eve")]
     [InlineData("", "create bob; ban bob eve; erase; join eve", "Removed")]
     [InlineData("", "create eve; close eve; leave eve; erase; join eve", "Closed")]

@@ -5,7 +5,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
-using ActorCluster.Lifecycle;
 using ActorCluster.Presence;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
@@ -63,49 +62,35 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
 
     [Fact]
     [Trait(Needs.Name, Needs.Postgres)]
-    public async Task An_erasure_waits_for_a_rolling_update_and_one_of_an_older_node_is_completed()
+    public async Task An_erasure_by_0_2_1_is_completed_and_spares_what_the_next_user_of_the_id_has_gained()
     {
         using var server = new PostgresServer();
-        await using var net = new TestNet(output)
-        {
-            With = akka =>
-                ClusterNode
-                    .GetOrAdd(akka.WithConferences())
-                    .State.Capabilities.RemoveWhere(capability =>
-                        capability == "actorcluster:erased" && ClusterNode.GetOrAdd(akka).State.Name == "old"
-                    ),
-        };
+        await using var net = new TestNet(output) { With = akka => akka.WithConferences() };
         var node = net.Start("new", server.ConnectionString);
         await node.ServesWithAsync();
         await WriteAsync(node);
-        var (rooms, data) = (node.Rooms, node.Get<IUserData>());
-        await rooms.JoinAsync("lobby", "max");
-        await rooms.SayAsync("lobby", "max", "secret");
-        var old = net.Start("old", server.ConnectionString);
-        await TestCluster.ServeAsync(node, old);
-
-        await node.Get<IOperator>()
-            .ActAsync("ann", "erase", new AdminArguments(new Dictionary<string, string?> { ["user"] = "eve" }));
-        var erasing = data.EraseAsync("max");
-        await TestCluster.UntilAsync(
-            "both erasures wait",
-            () => data.FindErasureAsync("max"),
-            max => max?.Messages == 1 && HasWarning(node)
+        var (rooms, store) = (node.Rooms, node.Node.Store);
+        foreach (var own in await rooms.RoomsOfAsync("eve"))
+            await rooms.LeaveAsync(own.Room, "eve"); // That release left the rooms, but removed no rights.
+        await using var line = new StoreConnection(store);
+        var position = await line.ReadAsync(db =>
+            db.CountAsync($"SELECT max(ordering) FROM {store.Table("ac_journal")}")
         );
-        Assert.False(erasing.IsCompleted);
+        await rooms.JoinAsync("lobby", "eve");
+        await rooms.SayAsync(s_withBob, "eve", "a new salary");
+        await rooms.BlockAsync("eve", "lee");
 
-        // That is all that 0.2.1 does, and then it says so.
-        await using var line = new StoreConnection(node.Node.Store);
         await line.TransactAsync(db =>
-            db.RunAsync($"UPDATE {node.Node.Store.Table("ac_erasure")} SET done = 1 WHERE user_name = 'eve'")
+            db.RunAsync($"INSERT INTO {store.Table("ac_erasure")} VALUES('eve', 1000, {position}, 0, 1, '')")
         );
-        Assert.False((await data.FindErasureAsync("eve"))!.IsDone);
-        await TestNet.AnswerAsync(() => rooms.JoinAsync("lobby", "eve"));
-        await TestNet.AnswerAsync(() => rooms.SayAsync(s_withBob, "eve", "a new salary"));
-        await TestNet.AnswerAsync(() => rooms.BlockAsync("eve", "lee"));
-        await old.StopAsync();
-        await erasing;
-        await TestCluster.UntilAsync("the other is completed", () => data.FindErasureAsync("eve"), eve => eve!.IsDone);
+        await TestCluster.UntilAsync(
+            "the erasure is complete",
+            () =>
+                line.ReadAsync(db =>
+                    db.CountAsync($"SELECT count(*) FROM {store.Table("ac_erased")} WHERE complete = 1")
+                ),
+            count => count == 1
+        );
 
         await AssertNoRightsAsync(node);
         Assert.Equal(["lee"], await rooms.BlockedAsync("eve"));
@@ -115,12 +100,6 @@ public sealed class ReusedIdTests(ITestOutputHelper output)
         );
         Assert.Equal(0, (await rooms.RoomsOfAsync("eve")).Sum(room => room.Unread));
         Assert.Equal(["a new salary"], await FoundAsync(rooms, "eve"));
-        await TestCluster.UntilAsync("the warning goes", () => !HasWarning(node));
-
-        static bool HasWarning(TestNode node) =>
-            node.Status.Findings.Any(finding =>
-                finding.Text.Contains("node old runs an older release", StringComparison.Ordinal)
-            );
     }
 
     [Fact]

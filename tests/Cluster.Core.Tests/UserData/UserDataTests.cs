@@ -83,7 +83,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
             [("👍", "bob")],
             lobby.Single(entry => entry.Text == "is eve here?").Reactions.Select(r => (r.Emoji, r.Users.Single()))
         );
-        Assert.Equal(RoomRefusal.None, (await node.Rooms.DoAsync("lobby", "bob", RoomAct.Close)).Refusal);
+        Assert.Equal(RoomRefusal.NotAllowed, (await node.Rooms.DoAsync("lobby", "bob", RoomAct.Close)).Refusal);
         var audit = $"{await node.Get<IOperator>().ViewAsync("audit", AdminArguments.Empty)}";
         Assert.All(["export user eve", "erase user eve"], what => Assert.Contains(what, audit));
     }

@@ -9,25 +9,27 @@ namespace ActorCluster.Gateway.Tests.Access;
 /// </summary>
 public sealed class AccessModelTests(ITestOutputHelper output)
 {
-    private const int QuickSequences = 40;
-    private const int FurtherSequencesMax = 200;
+    private const int QuickSequences = 6;
+    private const int CoveringSequences = 40;
+    private const int SequencesMax = 240;
 
     private readonly Coverage _coverage = new();
 
     private static int FirstSeed => Setting("MODEL_SEED", 1);
 
     [Fact]
-    public async Task Nobody_receives_what_the_model_forbids_or_misses_what_it_requires()
+    public Task Nobody_receives_what_the_model_forbids_or_misses_what_it_requires() =>
+        RunAsync(FirstSeed, Setting("MODEL_SEQUENCES", QuickSequences), newDatabase: null);
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public async Task The_steps_use_every_command_and_route()
     {
-        var count = Setting("MODEL_SEQUENCES", QuickSequences);
+        // Chance may leave a rare step out, but not in so many sequences.
+        for (var done = 0; done == 0 || (_coverage.Unused.Count > 0 && done < SequencesMax); done += CoveringSequences)
+            await RunAsync(FirstSeed + done, CoveringSequences, newDatabase: null);
 
-        await RunAsync(FirstSeed, count, newDatabase: null);
-
-        // Chance may leave a rare step out, but not in so many further sequences.
-        if (count < QuickSequences)
-            return;
-        for (var done = count; _coverage.Unused.Count > 0 && done < count + FurtherSequencesMax; done += QuickSequences)
-            await RunAsync(FirstSeed + done, QuickSequences, newDatabase: null);
         var unknown = _coverage.Unused;
         Assert.True(
             unknown.Count == 0,

@@ -34,7 +34,7 @@ public sealed class ClaimedCursorTests
 
     [Theory]
     [InlineData("\"lobby\":true", "\"act\":\"admit\",\"whom\":\"max\"")]
-    [InlineData("\"starts\":TOMORROW", "\"act\":\"start\"")]
+    [InlineData("\"lobby\":false,\"starts\":TOMORROW", "\"act\":\"start\"")]
     public async Task What_is_said_while_a_user_waits_is_shown_neither_by_a_leave_nor_later(string plan, string letIn)
     {
         await using var node = await TestNode.StartAsync();

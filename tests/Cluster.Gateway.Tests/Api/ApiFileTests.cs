@@ -21,6 +21,7 @@ public sealed class ApiFileTests(TokenApp app) : IAsyncLifetime
     [InlineData("bytes=-99", "", "206 bytes 0-9/10 0123456789")]
     [InlineData("bytes=8-99", "ID", "206 bytes 8-9/10 89")]
     [InlineData("bytes=8-", "another", "200  0123456789")]
+    [InlineData("items=2-4", "", "200  0123456789")]
     [InlineData("bytes=4-2", "", "200  0123456789")]
     [InlineData("bytes=0-1,4-5", "", "200  0123456789")]
     [InlineData("bytes=10-", "", "416 bytes */10 BadRange")]

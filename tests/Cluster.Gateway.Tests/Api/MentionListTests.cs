@@ -91,8 +91,6 @@ public sealed class MentionListTests(MentionListTests.App app) : IClassFixture<M
 
     private sealed class OneRoomIsUnreadable : IRoomPolicy
     {
-        public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) => default;
-
         public ValueTask<string?> AuthorizeAsync(
             ClaimsPrincipal user,
             RoomWish wish,

@@ -134,7 +134,8 @@ public sealed class AccessTokenTests(TokenApp app) : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(null, "ann", null)]
+    [InlineData(null, "17", "Ann Lee")]
+    [InlineData("Identity.Name", "ann", null)]
     [InlineData("sub", "17", "Ann Lee")]
     [InlineData("oid", "a-1", "Ann Lee")]
     [InlineData("missing", null, null)]

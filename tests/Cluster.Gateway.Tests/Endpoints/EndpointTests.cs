@@ -33,12 +33,12 @@ public class EndpointTests(SharedNode shared) : IClassFixture<SharedNode>
         var status = JsonNode.Parse(await http.GetStringAsync(new Uri(shared.Url, "/cluster/status")))!.AsObject();
         Assert.Equal(
             "node,incarnation,mode,store,storeFault,view,members,shards,singletons,joinBlockedBy,lastDecisions,lastEnd,"
-                + "activeEntities,uncommittedRows,witnesses,brokenLinks,settings,failingTimers,lacksAssentOf,poolDelaySeconds,"
+                + "activeEntities,witnesses,brokenLinks,settings,"
                 + "policyFault,findings,tasks",
             string.Join(',', status.Select(field => field.Key))
         );
         Assert.Equal(
-            "name,incarnation,status,reachable,link,clients,downReason,sick,emptyBy",
+            "name,incarnation,status,reachable,link,clients,downReason,emptyBy",
             string.Join(',', status["members"]![0]!.AsObject().Select(field => field.Key))
         );
         Assert.Equal("""{"type":"room","owner":"node1","count":256}""", status["shards"]![0]!.ToJsonString());

@@ -85,16 +85,16 @@ public sealed class StartupCodeTests : IDisposable
     }
 
     [Theory]
-    [InlineData(":memory:", ":memory:")]
-    [InlineData("Data Source=:memory:", ":memory:")]
-    [InlineData("Data Source=chat;Mode=Memory;Cache=Shared", "chat")]
-    public async Task An_in_memory_database_is_warned_of_with_the_file_that_is_used(string value, string file)
+    [InlineData(":memory:")]
+    [InlineData("Data Source=:memory:")]
+    [InlineData("Data Source=chat;Mode=Memory;Cache=Shared")]
+    public async Task An_in_memory_database_is_rejected(string value)
     {
         await using var app = TestApp.Builder(_folder, $"--Cluster:Store:Sqlite={value}").Build();
 
-        var warning = Assert.Single(app.Services.GetRequiredService<ClusterNode>().SettingWarnings);
+        var rejection = Assert.Throws<ClusterStartException>(app.Services.GetRequiredService<ClusterNode>);
 
-        Assert.Contains($"The data is kept in the file {Path.GetFullPath(file)}", warning);
+        Assert.Contains("asks for an in-memory database", rejection.Message);
     }
 
     private sealed class SlowStart : IHostedService

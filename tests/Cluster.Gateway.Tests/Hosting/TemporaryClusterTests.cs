@@ -82,6 +82,39 @@ public sealed class TemporaryClusterTests
     }
 
     [Fact]
+    public async Task Nothing_reaches_outside_unless_the_test_sets_it()
+    {
+        using var folder = new TempFolder();
+        File.WriteAllText(
+            folder.At("last.ini"),
+            $"""
+            [Cluster]
+            Webhooks:crm:Url=http://127.0.0.1:{TestPorts.Next()}/
+            Webhooks:crm:Secret=the secret of the real webhook
+            Notify:Mail:To=ops@example.com
+            Notify:Mail:Server=smtp://127.0.0.1:{TestPorts.Next()}
+            Backup:Folder={folder.At("backups")}
+            Files:Store=folder
+            Files:Folder={folder.At("files")}
+            Files:MaxSize=3 MB
+            """
+        );
+        await using var factory = new ChatFactory(web =>
+            web.UseSetting("LastSource", folder.At("last.ini"))
+                .UseSetting("Cluster:Webhooks:test:Url", $"http://127.0.0.1:{TestPorts.Next()}/")
+                .UseSetting("Cluster:Webhooks:test:Secret", "the secret of the test's webhook")
+        );
+
+        var options = factory.Services.GetRequiredService<ActorCluster.Hosting.OptionsFeature>().Options;
+
+        Assert.Equal(["test"], options.Webhooks.Keys);
+        Assert.Equal(
+            ("", "", "", "3 MB"),
+            (options.Notify.Mail.To, options.Backup.Folder, options.Files.Folder, options.Files.MaxSize)
+        );
+    }
+
+    [Fact]
     public async Task With_Kestrel_the_client_library_connects()
     {
         await using var factory = new ChatFactory(web => web.UseUrls("http://127.0.0.1:0"));

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
@@ -19,6 +20,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
         IGatewayNode,
         IMessageSearch
 {
+    private readonly ConcurrentDictionary<string, string> _claims = [];
+
     public const string Secret = "a secret of the tests and long enough";
 
     public string Name => name;
@@ -34,7 +37,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     /// <summary>So many subscriptions get lost on their way.</summary>
     public int FollowsToLose { get; set; }
 
-    public IReadOnlyDictionary<string, string> ClassicNames => cluster.FormerNames;
+    public IReadOnlyDictionary<string, string> RenamedRooms => cluster.FormerNames;
 
     public HostState State =>
         !Readiness.IsReady ? HostState.NotServing
@@ -104,20 +107,16 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
             "memory",
             null,
             3,
-            [new MemberStatusLine(name, 7, "up", true, "127.0.0.1:4100", cluster.Nodes[0].Url, "", false)],
+            [new MemberStatusLine(name, 7, "up", true, "127.0.0.1:4100", cluster.Nodes[0].Url, "")],
             [new ShardStatusLine("room", name, 256)],
             [],
             [],
             [],
             null,
             0,
-            0,
             [],
             [],
-            new SettingsStatus(1, []),
-            0,
-            [],
-            0
+            new SettingsStatus(1, [])
         );
 
     public Task<RoomReply> ExecuteAsync(string room, RoomCommand command, CommandId id, long after) =>
@@ -191,6 +190,17 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") =>
         Task.FromResult<IReadOnlyList<string>?>([]);
+
+    public Task<IReadOnlyList<string>?> BlockersOfAsync(string user) => Task.FromResult<IReadOnlyList<string>?>([]);
+
+    public Task<IReadOnlyList<string>?> ClaimsAsync(string user) =>
+        Task.FromResult<IReadOnlyList<string>?>(_claims.TryGetValue(user, out var data) ? [data] : []);
+
+    public Task<bool> SetClaimsAsync(string user, string data)
+    {
+        _claims[user] = data;
+        return Task.FromResult(true);
+    }
 
     public Task<IReadOnlyList<string>?> BlockedInvitationAsync(string user, string room) =>
         Task.FromResult<IReadOnlyList<string>?>([]);

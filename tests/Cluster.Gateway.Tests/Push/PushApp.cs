@@ -182,8 +182,6 @@ public sealed class PushApp : IAsyncLifetime
 
     private sealed class Policy(PushApp app) : IRoomPolicy
     {
-        public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) => default;
-
         public ValueTask<string?> AuthorizeAsync(
             ClaimsPrincipal user,
             RoomWish wish,

@@ -39,7 +39,6 @@ public class ReportApp : IAsyncLifetime
             [
                 $"--urls={url}",
                 "--Cluster:Inbox:Reports=true",
-                "--Cluster:Inbox:BlocksHide=true",
                 $"--Cluster:Webhooks:desk:Url={url}/hook",
                 "--Cluster:Webhooks:desk:Secret=another secret for tests",
                 "--Cluster:Webhooks:desk:Events=report.opened,report.decided",

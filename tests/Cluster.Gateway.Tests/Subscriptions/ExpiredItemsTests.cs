@@ -1,6 +1,5 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.SignalR.Client;
 
 namespace ActorCluster.Gateway.Tests;
@@ -70,6 +69,6 @@ public sealed class ExpiredItemsTests(SubscriptionNode node) : IClassFixture<Sub
         await Rooms.JoinAsync(_room, "ann");
         for (var seq = 2; seq <= head; seq++)
             await Rooms.SayAsync(_room, "ann", "old");
-        node.Clock.SetUtcNow(DateTimeOffset.UtcNow + new RoomSettings().JournalAge);
+        node.Clock.SetUtcNow(DateTimeOffset.UtcNow + SubscriptionNode.Retention);
     }
 }

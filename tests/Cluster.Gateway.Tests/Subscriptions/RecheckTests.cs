@@ -44,6 +44,41 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
 
     [Theory]
     [MemberData(nameof(Transports))]
+    public async Task A_review_ends_a_subscription_when_the_policy_rejects_it_and_not_when_it_fails(
+        StreamTransport transport
+    )
+    {
+        await JoinAndSayAsync();
+        await using var stream = node.Subscribe(transport, _user, "room", _room, after: 1);
+        Assert.Equal("item 2", await stream.NextAsync());
+        var reviews = node.Get<ClusterGateway>().Reviews;
+        node.Policy.Set(_room, RoomWish.Read, () => throw new InvalidOperationException("The database is away."));
+        await reviews.RunAsync(Environment.TickCount64 + Subscriber.ReviewEveryMs);
+        await Rooms.SayAsync(_room, _user, "still allowed");
+        Assert.Equal("item 3", await stream.NextAsync());
+
+        node.Policy.Forbid(_room, RoomWish.Read);
+        await reviews.RunAsync(Environment.TickCount64 + Subscriber.ReviewEveryMs);
+        await Rooms.SayAsync(_room, _user, "secret");
+
+        Assert.Equal("left NotAllowed", await stream.NextAsync());
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Time)]
+    public async Task A_subscription_ends_by_itself_after_the_policy_begins_to_reject_it()
+    {
+        await JoinAndSayAsync();
+        await using var user = await ChatUser.ConnectAsync(_user, node.Url);
+        await user.Client.JoinAsync(_room);
+
+        node.Policy.Forbid(_room, RoomWish.Read);
+
+        await Eventually.IsAsync("it ends", () => user.Ended.Count > 0, () => "it is open", TimeSpan.FromSeconds(90));
+    }
+
+    [Theory]
+    [MemberData(nameof(Transports))]
     public async Task A_subscription_that_opens_during_a_recheck_shows_nothing(StreamTransport transport)
     {
         await JoinAndSayAsync();

@@ -94,13 +94,21 @@ public class RoomWindowTests
         Assert.Empty(Read(stream, after));
     }
 
+    [Fact]
+    public void Whatever_is_lost_repeated_or_late_every_reader_gets_every_item_once_in_order() =>
+        Simulate(seed: 1, runs: 60);
+
     [Theory]
     [InlineData(1)]
     [InlineData(7)]
     [InlineData(20260112)]
-    public void Whatever_is_lost_repeated_or_late_every_reader_gets_every_item_once_in_order(int seed)
+    [Trait(Needs.Name, Needs.Time)]
+    [Trait("Duration", "long")]
+    public void That_holds_for_many_runs(int seed) => Simulate(seed, runs: 200);
+
+    private static void Simulate(int seed, int runs)
     {
-        for (var run = 0; run < 200; run++)
+        for (var run = 0; run < runs; run++)
         {
             var random = new Random(seed + (run * 7919));
             var journal = new List<RoomItem>();

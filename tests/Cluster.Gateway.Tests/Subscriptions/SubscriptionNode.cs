@@ -19,6 +19,8 @@ public enum StreamTransport
 /// <summary>One node with all three transports, and with a clock that the tests of a class move in turn.</summary>
 public sealed class SubscriptionNode : IAsyncLifetime
 {
+    internal static readonly TimeSpan Retention = TimeSpan.FromDays(365);
+
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(20);
 
     private readonly TempFolder _folder = new();
@@ -36,6 +38,7 @@ public sealed class SubscriptionNode : IAsyncLifetime
             after: services =>
                 services.AddSingleton<IRoomPolicy>(Policy).AddSignalR().AddJsonProtocol(TokenApp.WithReflection),
             clock: Clock,
+            configure: options => options.Retention.JournalAge = Retention,
             map: app =>
             {
                 app.MapClusterApi();

@@ -282,6 +282,20 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
     }
 
     [Fact]
+    public async Task A_review_ends_a_stream_when_the_policy_denies_it_and_not_when_it_fails()
+    {
+        await using var client = await FollowingAsync();
+        var reviews = server.Node.Get<ClusterGateway>().Reviews;
+        server.Policy.Rules[_user] = _ => throw new InvalidOperationException("The database is away.");
+        await reviews.RunAsync(Environment.TickCount64 + Subscriber.ReviewEveryMs);
+
+        server.Policy.Rules[_user] = _ => Task.FromResult(false);
+        await reviews.RunAsync(Environment.TickCount64 + Subscriber.ReviewEveryMs);
+
+        Assert.Equal("NotAllowed", (string?)(await client.NextAsync("unfollowed"))["code"]);
+    }
+
+    [Fact]
     public async Task A_stream_goes_on_after_a_recheck_that_allows_it()
     {
         await using var client = await FollowingAsync();
@@ -409,7 +423,8 @@ public sealed class ClientEntityTests(TallyServer server) : IClassFixture<TallyS
 
     [Theory]
     [InlineData("raised", """{"step":4}""")]
-    [InlineData("added", """{"amount":4,"dropped":true}""")]
+    [InlineData("added", """{"amount":4}""")]
+    [InlineData("added", """{"amount":4,"by":"nobody","dropped":true}""")]
     public void An_older_event_goes_out_as_it_is_today(string name, string json)
     {
         var stored = new JsonItem(1, 1, new NamedJson(name, System.Text.Encoding.UTF8.GetBytes(json)), User: null);

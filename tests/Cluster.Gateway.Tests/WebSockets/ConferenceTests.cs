@@ -100,7 +100,7 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
             eve.Client.Conference(_name)
         );
         var toAnn = Follow(host);
-        await host.ScheduleAsync(new ConferencePlan { Webinar = true });
+        await host.ScheduleAsync(new ConferencePlan { Webinar = true, Lobby = false });
         foreach (var conference in (ClientConference[])[host, first, second])
             await conference.JoinAsync();
 
@@ -133,7 +133,7 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
     {
         await using var ann = await RawClient.GreetAsync(shared.Url, "ann");
         await using var bob = await ChatUser.ConnectAsync("bob", shared.Url);
-        await ann.AskAsync(1, $"\"cmd\":\"schedule\",\"conference\":\"{_name}\",\"webinar\":true");
+        await ann.AskAsync(1, $"\"cmd\":\"schedule\",\"conference\":\"{_name}\",\"webinar\":true,\"lobby\":false");
         var joined = await ann.AskAsync(2, $"\"cmd\":\"join\",\"conference\":\"{_name}\"");
         await bob.Client.Conference(_name).JoinAsync();
 
@@ -151,7 +151,7 @@ public class ConferenceTests(SharedNode shared) : IClassFixture<SharedNode>
         await using var ann = await ChatUser.ConnectAsync("ann", shared.Url);
         await using var bob = await ChatUser.ConnectAsync("bob", shared.Url);
         var starts = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.AddDays(3).ToUnixTimeSeconds());
-        await ann.Client.Conference(_name).ScheduleAsync(new ConferencePlan { Starts = starts });
+        await ann.Client.Conference(_name).ScheduleAsync(new ConferencePlan { Starts = starts, Lobby = false });
         var conference = bob.Client.Conference(_name);
         var told = new TaskCompletionSource<DateTimeOffset?>();
 

@@ -128,7 +128,7 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         await hers.DoAsync("end");
 
         Assert.Equal(["monday", ""], await TextsAsync());
-        await hers.ScheduleAsync();
+        await hers.ScheduleAsync(new() { Lobby = false });
         Assert.Equal(ErrorCodes.NotInRoom, await CodeAsync(TextsAsync()));
         await his.JoinAsync();
         await his.SayAsync("tuesday");
@@ -167,7 +167,11 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
 
     private sealed class BoardPolicy : IRoomPolicy
     {
-        public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) =>
-            new(room == "plans-board" && user.Identity!.Name != "boss" ? "For the board only." : null);
+        public ValueTask<string?> AuthorizeAsync(
+            ClaimsPrincipal user,
+            RoomWish wish,
+            string room,
+            CancellationToken cancel
+        ) => new(room == "plans-board" && user.Identity!.Name != "boss" ? "For the board only." : null);
     }
 }

@@ -51,14 +51,12 @@ public sealed class KeepAliveTests
         await Eventually.IsAsync("the session has ended", () => node.Gateway.SessionCount == 0, () => "it is open");
     }
 
-    [Theory]
-    [InlineData("\"cmd\":\"ping\"")]
-    [InlineData("\"cmd\":\"presence\",\"users\":[\"ann\"]")]
-    public async Task A_client_that_has_checked_its_link_gets_a_frame_with_each_ping_and_its_pongs_keep_it(string check)
+    [Fact]
+    public async Task A_client_that_has_checked_its_link_gets_a_frame_with_each_ping_and_its_pongs_keep_it()
     {
         await using var node = await TestNode.StartAsync();
         await using var client = await RawClient.GreetAsync(node.Url, "ann");
-        await client.AskAsync(1, check);
+        await client.AskAsync(1, "\"cmd\":\"ping\"");
 
         for (var round = 0; round < 5; round++)
         {
@@ -68,7 +66,7 @@ public sealed class KeepAliveTests
             await frame;
         }
 
-        Assert.Equal("ok", (string?)(await client.AskAsync(2, check))["op"]);
+        Assert.Equal("ok", (string?)(await client.AskAsync(2, "\"cmd\":\"ping\""))["op"]);
     }
 
     [Fact]

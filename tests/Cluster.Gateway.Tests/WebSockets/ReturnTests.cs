@@ -57,7 +57,7 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         await ReceiveInAllAsync(device);
         var list = (await device.AskAsync(1, """ "cmd":"rooms" """))["rooms"]!.AsArray();
 
-        Assert.Equal((2, 0), (node.Statements - before.Statements, calls.NextNumber() - 1 - before.Call));
+        Assert.Equal((3, 0), (node.Statements - before.Statements, calls.NextNumber() - 1 - before.Call));
         Assert.Equal(
             Enumerable.Repeat((unread + 2, unread), count),
             list.Select(entry => ((int)entry!["unread"]!, (int)entry["mentions"]!))
@@ -94,9 +94,11 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         {
             await _rooms.CreateAsync(room, "own", "Größe 🙂");
             await _rooms.JoinAsync(room, "cem");
-            await _rooms.SayAsync(room, "own", room == "mentioned" ? "@cem" : "hello");
+            await _rooms.SayAsync(room, "own", "hello");
         }
 
+        await _rooms.JoinAsync("mentioned", "rude");
+        await _rooms.SayAsync("mentioned", "rude", "@cem");
         await _rooms.SayAsync(RoomName.Direct("cem", "山田"), "山田", "@cem");
         await _rooms.CreateAsync(RoomName.Private("invited"), "山田");
         await _rooms.DoAsync(RoomName.Private("invited"), "山田", RoomAct.Invite, "cem");
@@ -106,7 +108,7 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         await _rooms.DoAsync("promoted", "own", RoomAct.Moderator, "cem");
         await _rooms.DoAsync("banned", "own", RoomAct.Ban, "cem");
         await _rooms.ReadUpToAsync("read", "cem", 3);
-        await _rooms.BlockAsync("cem", "own");
+        await _rooms.BlockAsync("cem", "rude");
         await _rooms.JoinAsync("joined", "cem");
 
         // An offset is no part of a fingerprint, so it shows which entries the client has kept.

@@ -109,7 +109,9 @@ public sealed class StoredHistoryTests : IDisposable
 
         _folder.Execute("UPDATE ac_journal SET created = created - 400 * 864000000000");
         var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
-        await using var later = await RealNode.StartAsync(_folder, clock: clock);
+        await using var later = await RealNode.StartAsync(_folder, clock: clock, configure: options =>
+            options.Retention.JournalAge = TimeSpan.FromDays(365)
+        );
         await using var client = await RawClient.GreetAsync(later.Url, "lea");
 
         Assert.Empty(

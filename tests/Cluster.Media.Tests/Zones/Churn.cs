@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
 using static ActorCluster.Media.Tests.CallSteps;
 using static ActorCluster.Media.Tests.Offices;
@@ -25,8 +26,7 @@ internal static class Churn
             await Task.WhenAll(
                 both.Select(office => people[office].GetsAsync($"listener{office}", $"speaker{1 - office} screen"))
             );
-            await Task.Delay(TimeSpan.FromSeconds(8)); // Those who were moved close their first connections.
-            var before = await CountAsync(offices);
+            var before = await SettledAsync(offices);
 
             await Parallel.ForAsync(
                 0,
@@ -45,8 +45,9 @@ internal static class Churn
                 "the relays are as before",
                 async () =>
                     (after = await CountAsync(offices)).Relays == before.Relays
-                    && after.Forwarders == before.Forwarders,
-                found: () => $"{after}, and before {before}"
+                    && after.Forwarders == before.Forwarders
+                    && after.Ports.SequenceEqual(before.Ports),
+                found: () => $"{Describe(after)}, and before {Describe(before)}"
             );
 
             await people[Head].DoAsync("speaker0", "end");
@@ -70,8 +71,30 @@ internal static class Churn
                     ["socketsAfter"] = string.Join(", ", after.Ports),
                 }.ToJsonString()
             );
-            Assert.Equal(before.Ports, after.Ports);
         });
+
+    /// <summary>Counts after 8 s without a change, because moved users close their first connections late.</summary>
+    private static async Task<(long Relays, int Forwarders, List<string> Ports)> SettledAsync(Offices offices)
+    {
+        var last = await CountAsync(offices);
+        var unchanged = Stopwatch.StartNew();
+        await UntilAsync(
+            "the relays settle",
+            async () =>
+            {
+                var now = await CountAsync(offices);
+                if (Describe(now) != Describe(last))
+                    unchanged.Restart();
+                last = now;
+                return unchanged.Elapsed > TimeSpan.FromSeconds(8);
+            },
+            seconds: 60
+        );
+        return last;
+    }
+
+    private static string Describe((long Relays, int Forwarders, List<string> Ports) count) =>
+        $"{count.Relays} relays, {count.Forwarders} forwarders, ports {string.Join(", ", count.Ports)}";
 
     private static async Task<(long Relays, int Forwarders, List<string> Ports)> CountAsync(Offices offices) =>
         (

@@ -5,10 +5,12 @@ const { Conference } = await import('/actor-cluster-conference.js');
 
 const devices = await navigator.mediaDevices.getUserMedia({ audio: true, video: { width: 640, height: 360, frameRate: 24 } });
 const users = new Map();
+const CLOSED = { connectionState: 'closed', signalingState: 'closed' };
 
 /** What a user gets of one stream: its element, its frames, and the longest time without one. */
 function watch(seen, element) {
-  seen.element?.remove();
+  // A removed element goes on playing, and a page can have only so many players.
+  if (seen.element && seen.element !== element) Object.assign(seen.element, { srcObject: null }).remove();
   seen.element = element;
   if (element?.localName !== 'video') return;
   document.body.append(Object.assign(element, { width: seen.width }));
@@ -62,6 +64,10 @@ window.callers = {
     await conference.leave();
     client.close();
     for (const track of tracks) track.stop();
+    for (const seen of users.get(user).streams.values()) watch(seen, null);
+    users.delete(user);
+    // Chromium allows a page 500 connections, and counts a closed one for as long as anything refers to it.
+    window.connections.forEach((one, index, all) => { if (one.signalingState === 'closed') all[index] = CLOSED; });
   },
 
   seen(user, stream) {

@@ -1,5 +1,5 @@
 namespace ActorCluster.MultiNode.Tests.Nodes;
 
-/// <summary>All tests that start processes: one after another, since each keeps two cores busy at times.</summary>
+/// <summary>The tests whose processes need both cores at times. They run one after another.</summary>
 [CollectionDefinition(nameof(NodeProcesses), DisableParallelization = true)]
 public sealed class NodeProcesses;

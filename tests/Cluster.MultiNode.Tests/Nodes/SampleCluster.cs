@@ -9,7 +9,6 @@ namespace ActorCluster.MultiNode.Tests.Nodes;
 internal sealed class SampleCluster : IAsyncDisposable
 {
     public const string Secret = "the secret of the tests";
-    private static readonly TimeSpan ReadyLimit = TimeSpan.FromSeconds(60);
 
     private readonly List<SampleNode> _all = [];
     private readonly string? _postgres;
@@ -58,7 +57,7 @@ internal sealed class SampleCluster : IAsyncDisposable
         foreach (var node in Nodes)
         {
             await node.StartAsync();
-            await node.ReadyAsync(ReadyLimit);
+            await node.ReadyAsync();
         }
     }
 

@@ -22,6 +22,9 @@ internal sealed class SampleNode(
     IReadOnlyList<string>? within = null
 ) : IAsyncDisposable
 {
+    /// <summary>Only ends a start that hangs: beside other tests, a new process can take half a minute.</summary>
+    public static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(2);
+
     private const int SigCont = 18;
     private const int SigStop = 19;
     private static readonly HttpClient Http = new() { Timeout = TimeSpan.FromSeconds(2) };
@@ -50,7 +53,7 @@ internal sealed class SampleNode(
     {
         if (_process is { } old)
             await old.DisposeAsync();
-        string[] command = [.. within ?? [], "dotnet", Release, .. arguments];
+        string[] command = [.. within ?? [], "dotnet", Release, "--TrustThisMachine=true", .. arguments];
         _process = NodeProcess.Start(command[0], command[1..], log);
     }
 
@@ -65,6 +68,9 @@ internal sealed class SampleNode(
                     : await IsReadyAsync(),
             DescribeAsync
         );
+
+    /// <summary>Waits until a new process is ready.</summary>
+    public Task<TimeSpan> ReadyAsync() => ReadyAsync(StartLimit);
 
     public async Task<bool> IsReadyAsync()
     {

@@ -5,17 +5,14 @@ using ActorCluster.MultiNode.Tests.Nodes;
 
 namespace ActorCluster.MultiNode.Tests.SignIn;
 
-[Collection(nameof(NodeProcesses))]
-public sealed class AccountDirectoryTests : IAsyncDisposable
+[Trait(Needs.Name, Needs.Processes)]
+public sealed class AccountDirectoryTests(SharedSample sample) : IClassFixture<SharedSample>
 {
-    private readonly SampleCluster _cluster = new(1);
-
-    public async ValueTask DisposeAsync() => await _cluster.DisposeAsync();
+    private readonly SampleCluster _cluster = sample.Cluster;
 
     [Fact]
     public async Task Names_are_resolved_as_the_sign_in_resolves_them_and_user_in_the_query_names_anybody()
     {
-        await _cluster.StartAsync();
         using Browser lena = new(),
             rene = new(),
             local = new();
@@ -50,10 +47,9 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
     [Fact]
     public async Task An_imported_author_is_shown_by_name()
     {
-        await _cluster.StartAsync();
-        using Browser lena = new(),
+        using Browser mia = new(),
             local = new();
-        await CallAsync(lena, "POST /account/register", """{"name":"Lena","password":"correct horse"}""");
+        await CallAsync(mia, "POST /account/register", """{"name":"Mia","password":"correct horse"}""");
         var archive = Directory.CreateDirectory(_cluster.Folder.At("archive")).FullName;
         await File.WriteAllLinesAsync(
             Path.Combine(archive, "history.jsonl"),
@@ -66,7 +62,7 @@ public sealed class AccountDirectoryTests : IAsyncDisposable
         string[] import = ["history", "import", archive, "--store", $"sqlite:{_cluster.Store}"];
         Assert.Equal(0, await Tool.RunAsync(import, TextWriter.Null, TextWriter.Null));
 
-        foreach (var (browser, caller) in new[] { (lena, ""), (local, "&user=ann") })
+        foreach (var (browser, caller) in new[] { (mia, ""), (local, "&user=ann") })
             Assert.Equal(
                 "Bo Ek",
                 (string?)

@@ -142,6 +142,8 @@ public sealed class AccountManagementTests
 
         await AskAsync(admin, server, "users/delete", new() { ["name"] = "Max" });
         Assert.Empty(NamesOf(await AskAsync(admin, server, "users?find=max")));
+        using var stranger = new Browser();
+        Assert.Equal(HttpStatusCode.Conflict, (await stranger.OrderAsync(server, "register", "MAX", First)).Status);
     }
 
     private static async Task TellApartAsync(SignInServer server, Browser admin)

@@ -11,7 +11,7 @@ namespace ActorCluster.MultiNode.Tests.SignIn;
 /// Sessions of the sample's accounts, which are ended on one node or in the database while they are in use on another
 /// node.
 /// </summary>
-[Collection(nameof(NodeProcesses))]
+[Trait(Needs.Name, Needs.Processes)]
 public sealed class SessionTests : IAsyncDisposable
 {
     private static readonly TimeSpan EndsWithin = TimeSpan.FromSeconds(10);

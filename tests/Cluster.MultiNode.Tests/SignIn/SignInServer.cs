@@ -43,6 +43,7 @@ internal sealed class SignInServer : IAsyncDisposable
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         builder.Configuration["Cluster:Secret"] = "the secret of the tests";
+        builder.Configuration[SampleIdentity.TrialKey] = "true";
         foreach (var (key, value) in settings)
             builder.Configuration[key] = value;
         builder.Services.AddSingleton(time);
@@ -59,6 +60,9 @@ internal sealed class SignInServer : IAsyncDisposable
             .Services.AddSingleton(new SampleStore(store))
             .AddSingleton(new SecretBox(builder.Configuration["Cluster:Secret"]!, SignInSetup.KeyPurpose));
         builder.Services.AddSingleton<IClientSessions, NoConnections>();
+        builder.Services.Configure<Microsoft.AspNetCore.Identity.PasswordHasherOptions>(hashing =>
+            hashing.IterationCount = 100
+        );
         builder.Services.AddOperators();
         var app = builder.Build();
         app.UseSignIn();
@@ -95,6 +99,9 @@ internal sealed class SignInServer : IAsyncDisposable
 
         public Task<DisconnectResult> DisconnectUserAsync(string user, CancellationToken cancel = default) =>
             Task.FromResult(new DisconnectResult(0, []));
+
+        public Task<DisconnectResult> RecheckUserAsync(string user, CancellationToken cancel = default) =>
+            DisconnectUserAsync(user, cancel);
 
         public Task<DisconnectResult> DisconnectSessionAsync(
             string user,

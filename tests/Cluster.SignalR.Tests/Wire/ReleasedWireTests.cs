@@ -3,17 +3,16 @@ namespace ActorCluster.SignalR.Tests;
 /// <summary>Backplanes of a released build send and expect these bytes.</summary>
 public sealed class ReleasedWireTests
 {
-    private static readonly string[] s_recorded = Recorded("4d68e22b");
+    private const string Release = "acea21bf";
+
+    private static readonly string[] s_recorded = Recorded(Release);
 
     private static IEnumerable<string> FrameLines =>
         s_recorded.Where(line => line.StartsWith("f1 ", StringComparison.Ordinal));
 
-    [Theory]
-    [InlineData("e811d33")]
-    [InlineData("5bcfbd38")]
-    [InlineData("4d68e22b")]
-    public void Frames_are_written_as_the_release_wrote_them(string release) =>
-        Assert.Equal(Recorded(release), WireSamples.LinesOf(release));
+    [Fact]
+    public void Frames_are_written_as_the_release_wrote_them() =>
+        Assert.Equal(s_recorded, WireSamples.LinesOf(Release));
 
     [Fact]
     public void Frames_of_the_release_are_read_without_loss() =>
@@ -23,7 +22,7 @@ public sealed class ReleasedWireTests
     public void Notices_of_the_release_are_read_without_loss()
     {
         var lines = FrameLines.Where(line => !Read(line).Data.IsEmpty).ToList();
-        Assert.Equal(WireSamples.NoticesOfE811d33.Length, lines.Count);
+        Assert.Equal(WireSamples.Notices.Length, lines.Count);
         Assert.All(lines, line =>
         {
             var stream = new Inbox();
@@ -35,9 +34,7 @@ public sealed class ReleasedWireTests
 
     [Fact]
     public void Every_kind_of_notice_is_recorded() =>
-        Assert.Empty(
-            typeof(Notice).GetNestedTypes().Except(WireSamples.NoticesOfE811d33.Select(notice => notice.GetType()))
-        );
+        Assert.Empty(typeof(Notice).GetNestedTypes().Except(WireSamples.Notices.Select(notice => notice.GetType())));
 
     private static string[] Recorded(string release) =>
         File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "releases", release, "backplane.txt"));

@@ -2,7 +2,7 @@ namespace ActorCluster.SignalR.Tests;
 
 /// <summary>Frames and notices with every field set, and the names by which backplanes find each other.</summary>
 /// <remarks>
-/// <c>promise/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.
+/// <c>tests/releases/record.sh</c> compiles this file against a release, so it uses nothing else of the tests.
 /// </remarks>
 internal static class WireSamples
 {
@@ -14,8 +14,8 @@ internal static class WireSamples
         new("messagepack", new byte[] { 4, 5 }),
     ];
 
-    /// <summary>Never changed: <c>promise/releases/e811d33/backplane.txt</c> has a line for each.</summary>
-    public static readonly Notice[] NoticesOfE811d33 =
+    /// <summary>Never changed: <c>tests/releases/recorded/acea21bf/backplane.txt</c> has a line for each.</summary>
+    public static readonly Notice[] Notices =
     [
         new Notice.Serving(),
         new Notice.Connected(11, "connection", "ann"),
@@ -35,7 +35,7 @@ internal static class WireSamples
 
     /// <summary>The lines of a release's <c>backplane.txt</c>, as this build writes them.</summary>
     public static IEnumerable<string> LinesOf(string release) =>
-        release is "e811d33" or "5bcfbd38" or "4d68e22b"
+        release is "acea21bf"
             ?
             [
                 $"actor {BackplaneActor.Name}",
@@ -54,7 +54,7 @@ internal static class WireSamples
                     }
                 ),
                 LineOf(new Frame(9, 10) { End = Frame.Suspended, WantsReply = true }),
-                .. NoticesOfE811d33.Select(notice => LineOf(FrameOf(notice))),
+                .. Notices.Select(notice => LineOf(FrameOf(notice))),
             ]
             : throw new ArgumentException($"There are no samples for {release}.", nameof(release));
 

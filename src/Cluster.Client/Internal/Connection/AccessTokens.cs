@@ -1,3 +1,5 @@
+using ActorCluster.Common;
+
 namespace ActorCluster.Client;
 
 /// <summary>The result of a call to the application's token callback.</summary>
@@ -90,11 +92,9 @@ internal sealed class AccessTokens(Func<CancellationToken, ValueTask<string>>? c
     /// <param name="remaining">The token's remaining lifetime.</param>
     /// <param name="failures">The number of consecutive renewals that failed or did not extend the expiry.</param>
     internal static TimeSpan GetRenewalDelay(TimeSpan remaining, int failures) =>
-        TimeSpan.FromTicks(
-            failures == 0
-                ? Math.Max(MinRetryDelay.Ticks, (remaining * RenewAtLifetimeFraction).Ticks)
-                : Math.Min(MaxRetryDelay.Ticks, MinRetryDelay.Ticks << Math.Min(failures - 1, 10))
-        );
+        failures == 0
+            ? TimeSpan.FromTicks(Math.Max(MinRetryDelay.Ticks, (remaining * RenewAtLifetimeFraction).Ticks))
+            : new Backoff(MinRetryDelay, MaxRetryDelay).After(failures - 1);
 
     private async Task WaitAsync(TimeSpan delay, CancellationToken cancel)
     {

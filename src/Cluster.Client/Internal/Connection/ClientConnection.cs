@@ -13,11 +13,7 @@ namespace ActorCluster.Client;
 internal sealed class ClientConnection(ClusterClientOptions options, CancellationToken stopping) : IDisposable
 {
     // Whether the WebSocket itself can detect a missing pong. If it cannot, SilenceWatch detects a silent server.
-#if NET9_0_OR_GREATER
     public static bool HasKeepAliveTimeout => !OperatingSystem.IsBrowser();
-#else
-    public static bool HasKeepAliveTimeout => false;
-#endif
 
     private const int InitialBufferBytes = 4096;
 
@@ -155,10 +151,8 @@ internal sealed class ClientConnection(ClusterClientOptions options, Cancellatio
     private void Prepare(string accessToken)
     {
         _socket.Options.KeepAliveInterval = options.SilenceLimit / 3;
-#if NET9_0_OR_GREATER
         if (!options.WatchesSilence)
             _socket.Options.KeepAliveTimeout = options.SilenceLimit - options.SilenceLimit / 3;
-#endif
         _socket.Options.CollectHttpResponseDetails = true;
         if (accessToken.Length > 0)
             _socket.Options.SetRequestHeader("Authorization", "Bearer " + accessToken);

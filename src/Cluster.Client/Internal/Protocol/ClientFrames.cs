@@ -118,8 +118,8 @@ internal static class ClientFrames
                 json.WriteNumber("expected"u8, plan.Expected);
             if (plan.PeopleMax != 0)
                 json.WriteNumber("peopleMax"u8, plan.PeopleMax);
-            if (plan.Lobby)
-                json.WriteBoolean("lobby"u8, true);
+            if (kind == CommandKind.Schedule)
+                json.WriteBoolean("lobby"u8, plan.Lobby);
             if (plan.Webinar)
                 json.WriteBoolean("webinar"u8, true);
         });

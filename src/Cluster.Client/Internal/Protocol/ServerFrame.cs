@@ -108,8 +108,6 @@ internal sealed class ServerFrame
     public string Url { get; private set; } = "";
     public bool Resumed { get; private set; }
 
-    public bool TakesOutboxKeys { get; private set; }
-
     /// <summary>Whether a history page comes from the node's cache, because the database is unavailable.</summary>
     public bool Stale { get; private set; }
     public List<ClusterServer> Hosts { get; } = [];
@@ -234,7 +232,6 @@ internal sealed class ServerFrame
         _reports = null;
         _outcomes = null;
         _report = 0;
-        TakesOutboxKeys = false;
         _isPartial = false;
         _isAdmin = false;
         Users = [];
@@ -341,8 +338,6 @@ internal sealed class ServerFrame
             _reports = ReportReader.ReadReports(ref json);
         else if (json.TryMoveToValue("decisions"u8))
             _outcomes = ReportReader.ReadOutcomes(ref json);
-        else if (json.TryMoveToValue("outboxKeys"u8))
-            TakesOutboxKeys = json.GetBoolean();
         else if (json.TryMoveToValue("partial"u8))
             _isPartial = json.GetBoolean();
         else if (json.TryMoveToValue("admin"u8))

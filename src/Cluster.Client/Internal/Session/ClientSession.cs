@@ -75,9 +75,6 @@ internal sealed class ClientSession
 
     public bool IsReconnecting => Node.Length == 0 && _phase != Phase.Ended;
 
-    /// <summary>Whether all nodes knew the field <c>outboxKey</c> at the last welcome.</summary>
-    public bool TakesOutboxKeys { get; private set; }
-
     public SeenPosition? SeenIn(string room) => _rooms.SeenIn(room);
 
     /// <summary>The id that the server assigned to this client. Empty before the first <c>welcome</c> frame.</summary>
@@ -166,7 +163,7 @@ internal sealed class ClientSession
     /// <inheritdoc cref="CommandWindow.Submit" />
     public void Submit(PendingCommand command, List<ClientEffect> effects)
     {
-        _rooms.AddCursorTo(command, FrameBytesMax - ClientFrames.HeaderBytesMax, checksSuccessors: TakesOutboxKeys);
+        _rooms.AddCursorTo(command, FrameBytesMax - ClientFrames.HeaderBytesMax);
         _commands.Submit(command, effects);
     }
 
@@ -334,7 +331,6 @@ internal sealed class ClientSession
         _welcomedAt = now;
         ClientId = _frame.Client;
         Node = _frame.Node;
-        TakesOutboxKeys = _frame.TakesOutboxKeys;
         _resumeToken = _frame.Token ?? _resumeToken;
         if (_frame.User.Length > 0)
             User = _frame.User;
@@ -494,11 +490,6 @@ internal sealed class ClientSession
             command.WasSent = false;
             _resumeToken = null;
             Disconnect("Another client has resumed this client's session, so a new session is started.", effects);
-        }
-        else if (command.Kind == CommandKind.Ping)
-        {
-            // An older server rejects the ping as unknown, which also proves that it is alive.
-            CompleteSuccessfully(command, effects);
         }
         else
         {

@@ -1,3 +1,5 @@
+using ActorCluster.Common;
+
 namespace ActorCluster.Client;
 
 /// <summary>The parameters of one connection attempt.</summary>
@@ -42,12 +44,10 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
     public HostAttempt Next(TimeSpan spread)
     {
         var isNewRound = _attempts > 0 && _attempts % _hosts.Count == 0;
-        var halfPause = isNewRound ? Doubled(FirstPause, Rounds - 1, LongestPause) / 2 : TimeSpan.Zero;
+        var halfPause = isNewRound ? new Backoff(FirstPause, LongestPause).After(Rounds - 1) / 2 : TimeSpan.Zero;
         var unansweredRounds = Math.Max(0, _attempts - _answeredAttempts) / _hosts.Count;
-        var limit = Doubled(
-            connectTimeout,
-            unansweredRounds,
-            connectTimeout > MaxTimeout ? connectTimeout : MaxTimeout
+        var limit = new Backoff(connectTimeout, connectTimeout > MaxTimeout ? connectTimeout : MaxTimeout).After(
+            unansweredRounds
         );
         Current = _hosts[_next];
         _attempts++;
@@ -91,12 +91,6 @@ internal sealed class HostList(IReadOnlyList<Uri> configured, TimeSpan connectTi
         _next = (IndexOf(Current) + 1) % _hosts.Count;
         _attempts = attempts;
         _answeredAttempts = 0;
-    }
-
-    private static TimeSpan Doubled(TimeSpan first, int times, TimeSpan max)
-    {
-        var doubled = first * (1 << Math.Min(times, 10));
-        return doubled < max ? doubled : max;
     }
 
     private static List<Uri> Distinct(IEnumerable<Uri> hosts) =>

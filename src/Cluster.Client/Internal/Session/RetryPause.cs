@@ -1,11 +1,13 @@
+using ActorCluster.Common;
+
 namespace ActorCluster.Client;
 
 /// <summary>Computes the backoff before a command is resent after a retryable rejection.</summary>
 internal static class RetryPause
 {
-    private const int FirstMs = 25;
-    private const int MaxMs = 2_000;
     private const int RequestedMaxMs = 60_000;
+
+    private static readonly Backoff s_backoff = new(TimeSpan.FromMilliseconds(25), TimeSpan.FromSeconds(2));
 
     /// <summary>
     /// Returns the delay that the server requested, or otherwise an exponential backoff. The delay is at least 1 ms, so
@@ -17,7 +19,6 @@ internal static class RetryPause
     {
         if (requestedMs >= 0)
             return TimeSpan.FromMilliseconds(Math.Clamp(requestedMs, 1, RequestedMaxMs));
-        var doublings = Math.Min(rejections - 1, 10);
-        return TimeSpan.FromMilliseconds(Math.Min(MaxMs, FirstMs << doublings));
+        return s_backoff.After(rejections - 1);
     }
 }

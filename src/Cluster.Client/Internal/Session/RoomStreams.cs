@@ -20,12 +20,12 @@ internal sealed class RoomStreams(CommandWindow commands, int heldItemsMax)
     /// Adds the room's cursor to a command, if it fits. The server can then tell whether a rollback has given the
     /// target's sequence number to another item, and whether the room's name has passed to another room.
     /// </summary>
-    public void AddCursorTo(PendingCommand command, int bodyBytesMax, bool checksSuccessors)
+    public void AddCursorTo(PendingCommand command, int bodyBytesMax)
     {
         var body = command.Body;
         if (command.HasTarget && _rooms.GetValueOrDefault(command.Room) is { CursorAt: > 0 } room)
             body = ClientFrames.WithCursor(body, new() { AsOf = new(room.Cursor, room.CursorAt) });
-        if (checksSuccessors && command.MustSpareSuccessor && SeenIn(command.Room) is { } seen)
+        if (command.MustSpareSuccessor && SeenIn(command.Room) is { } seen)
             body = ClientFrames.WithCursor(body, new() { SeenSeq = seen.SeqInRoom, SeenAt = seen.At });
         if (body.Length <= bodyBytesMax)
             command.Body = body;

@@ -136,7 +136,7 @@ internal sealed class BackupFiles(string folder)
         if (await FindDamageAsync(_index, expected.Sha256, cancel).ConfigureAwait(false) is { } indexDamage)
             throw new BackupException(
                 $"{indexDamage} The backup can still be restored, "
-                    + "but perhaps without the files that were uploaded before release 0.4.0, which have no other hash."
+                    + "but perhaps without the files that were stored without a hash."
             );
         var damaged = new FileProgress();
         foreach (var (id, hash) in Entries)

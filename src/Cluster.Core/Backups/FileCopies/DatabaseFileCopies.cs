@@ -90,8 +90,8 @@ internal sealed class DatabaseFileCopies(Backup backup)
 
     /// <summary>
     /// Returns those of the given files that are intact in the database copy, by reading their pieces. This is needed
-    /// for files that the <see cref="DatabaseFileList"/> has no hash for, and for all files in a backup of release
-    /// 0.3.0, which has no such list. A file whose expected hash is known is assembled and hashed. For any other file,
+    /// for files that the <see cref="DatabaseFileList"/> has no hash for, and for all files in a backup that has
+    /// no such list. A file whose expected hash is known is assembled and hashed. For any other file,
     /// only the total length of its pieces is checked.
     /// </summary>
     private async Task<List<StoredFile>> SearchAsync(List<StoredFile> files, FileHashes known, CancellationToken cancel)

@@ -15,7 +15,7 @@ internal static class DatabaseFileList
 
     /// <summary>
     /// Reads all lines. Returns null if the list no longer matches its hash in the manifest, or if the backup has no
-    /// list because release 0.3.0 or older made it.
+    /// list.
     /// </summary>
     public static IEnumerable<(string Id, string Sha256)>? ReadLines(Backup backup)
     {

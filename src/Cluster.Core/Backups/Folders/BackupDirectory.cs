@@ -23,7 +23,7 @@ internal sealed class BackupDirectory(string folder)
 
     /// <summary>
     /// Returns the backups of one database, the newest first. Backups of its copies, which have the same id but another
-    /// <see cref="BackupOrigin"/>, are excluded. Backups of release 0.2.0 record no origin, and are included.
+    /// <see cref="BackupOrigin"/>, are excluded. Backups that record no origin are included.
     /// </summary>
     public IEnumerable<Backup> ListForDatabase(string databaseId, string origin) =>
         All.Where(b =>

@@ -78,7 +78,7 @@ internal sealed class BackupFolder(StoreAddress store, string folder)
             .WriteAsync(db =>
                 db.RunAsync(
                     $"""
-                    INSERT INTO {store.Table(Table)} VALUES(@folder, @at)
+                    INSERT INTO {store.Table(Table)}(folder, made_at) VALUES(@folder, @at)
                     ON CONFLICT (folder) DO UPDATE SET made_at = excluded.made_at
                     """,
                     ("folder", Key),

@@ -26,8 +26,7 @@ internal sealed class UnfinishedBackup : IDisposable
     public string Folder { get; }
 
     /// <summary>
-    /// Returns whether the folder's process has ended, or null if the lock file is missing or inaccessible. Release
-    /// 0.3.0 created no lock file.
+    /// Returns whether the folder's process has ended, or null if the lock file is missing or inaccessible.
     /// </summary>
     public static bool? IsAbandoned(string folder)
     {

@@ -59,11 +59,6 @@ internal sealed class ClientSessions(NodeState node, TimeSpan askTimeout) : ICli
         node.OwnsCluster ? "sessions" : "actorcluster-sessions";
 
     /// <summary>Returns the name of the actor that rechecks subscriptions.</summary>
-    /// <remarks>
-    /// Rechecks have their own actor because release 0.2.1 does not support them. The disconnect actor of that release
-    /// treats any string as a request to disconnect, and would wrongly confirm a recheck. Such a node has no recheck
-    /// actor, so it does not reply and is reported as unreached.
-    /// </remarks>
     private static string RecheckActorName(NodeState node) => $"{DisconnectActorName(node)}-recheck";
 
     private async Task<DisconnectResult> AskAllMembersAsync(string actor, string request, CancellationToken cancel)

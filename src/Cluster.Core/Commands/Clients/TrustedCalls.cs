@@ -15,12 +15,12 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     private readonly CommandIds _ids = new();
 
     /// <summary>
-    /// Returns the key of a chat room for the name that the application uses. A room from the classic engine (the
-    /// implementation before Akka.NET) may have a special key; see <see cref="IRoomHost.ClassicNames"/>.
+    /// Returns the key of a chat room for the name that the application uses. A room that an upgrade has taken over
+    /// may have a special key; see <see cref="IRoomHost.RenamedRooms"/>.
     /// </summary>
     /// <exception cref="ArgumentException">No room can have that name.</exception>
     public string KeyOf(string room) =>
-        room is not null && host.ClassicNames.TryGetValue(room, out var key) ? key : ChatNames.ValidateRoom(room!);
+        room is not null && host.RenamedRooms.TryGetValue(room, out var key) ? key : ChatNames.ValidateRoom(room!);
 
     /// <summary>Sends a command to a room and returns the room's reply, which may be a rejection.</summary>
     /// <param name="room">The room's key.</param>
@@ -31,11 +31,9 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     /// <exception cref="ChatRoomException">No reply arrived.</exception>
     public Task<RoomReply> CommandAsync(string room, RoomCommand command, Guid? once, CancellationToken cancel)
     {
-        var request = new RoomRequest(
-            room,
-            command,
-            once is { } key ? CommandIds.Of(key.ToByteArray(bigEndian: true)) : _ids.Next()
-        );
+        var request = once is { } key
+            ? new RoomRequest(room, WithKey(command), CommandIds.Of(key.ToByteArray(bigEndian: true)), After: 0)
+            : new RoomRequest(room, command, _ids.Next());
         return ExecuteAsync(
             ThrowIfInvalid(new Caller(command.User), request),
             request,
@@ -70,6 +68,17 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
     /// <summary>Sends a query, and returns a rejection instead of throwing it.</summary>
     public Task<Result<T>> TrySendAsync<T>(string user, Request<T> request, CancellationToken cancel) =>
         RoomCalls.AwaitReplyAsync(_dispatcher.DispatchAsync(new Caller(user), request).AsTask(), isQuery: true, cancel);
+
+    /// <summary>
+    /// Lets the room tell a retry from another message with the same key. The end of a streamed message removes its
+    /// fingerprint, so a later attempt to write one must count as a retry without that.
+    /// </summary>
+    private static RoomCommand WithKey(RoomCommand command) =>
+        command with
+        {
+            FingerprintAsSent = command.FingerprintWithUser,
+            HasIdempotencyKey = command is not SayCommand { IsStreamed: true },
+        };
 
     private static Caller ThrowIfInvalid(Caller caller, Request request) =>
         request.Validate(caller) switch
@@ -111,6 +120,10 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
                     Remark = ReplyRemark.None,
                 };
         }
+        catch (CallFailedException failure) when (failure.Kind == CallFailure.IdUsed)
+        {
+            return new RoomReply(RoomRefusal.IdUsed, 0, 0);
+        }
         catch (CallFailedException failure)
         {
             throw RoomCalls.ToPublicException(failure, isQuery: false);
@@ -136,11 +149,7 @@ internal sealed class TrustedCalls(IChatHost host, MessageFilters? filters = nul
         };
 
     private static ChatRoomException ToException(Rejection rejection) =>
-        new(
-            rejection.Message,
-            mayHaveTakenEffect: false,
-            isTransient: rejection is { RetryAfterMs: not null } or { Code: RoomRequest.NotSupported }
-        );
+        new(rejection.Message, mayHaveTakenEffect: false, isTransient: rejection is { RetryAfterMs: not null });
 
     private static T ValueOrThrow<T>(Result<T> result) =>
         result.Rejection is { } rejection ? throw ToException(rejection) : result.Value;

@@ -26,7 +26,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public ChatHost(
         INodeView node,
-        RoomSettings settings,
+        CallLimits settings,
         RoomJournal journal,
         TimeProvider? clock = null,
         Meters? meters = null
@@ -46,7 +46,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
             new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf }
         );
         Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
-        ActorSetup = new RoomActorSetup(journal, new EventRetention(settings.JournalAge, settings.JournalRows))
+        ActorSetup = new RoomActorSetup(journal)
         {
             Entities = Entities.Setup,
             NotifyRoomsChanged = Presence.NotifyRoomsChanged,
@@ -98,7 +98,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     /// <summary>The dependencies of the room actors that this node hosts.</summary>
     public RoomActorSetup ActorSetup { get; }
 
-    public IReadOnlyDictionary<string, string> ClassicNames { get; set; } = FrozenDictionary<string, string>.Empty;
+    public IReadOnlyDictionary<string, string> RenamedRooms { get; set; } = FrozenDictionary<string, string>.Empty;
 
     public HostState State => Entities.Regions.Inbox is null ? HostState.NotServing : _node.State;
 
@@ -169,8 +169,6 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public void NotifyRoomsChanged(string user) => Presence.NotifyRoomsChanged(user);
 
-    public string? MemberWithout(string capability) => _node.MemberWithout(capability);
-
     /// <summary>Raises <see cref="UserErased"/>.</summary>
     public void RaiseUserErased(string user) => UserErased?.Invoke(user);
 
@@ -187,7 +185,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     private void SendReceipts(IReadOnlyList<ReadPositionUpdate> positions)
     {
-        if (!Inbox.Receipts || MemberWithout(InboxOptions.Capability) is not null)
+        if (!Inbox.Receipts)
             return;
         foreach (var position in positions.Where(position => ChatRoomRegion.Has(position.Room)))
             Tell(new RoomReceipt(position.Room, position.User, position.Seq));

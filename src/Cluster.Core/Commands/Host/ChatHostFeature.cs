@@ -114,17 +114,13 @@ internal sealed class ChatHostFeature(
     }
 
     private List<string> BatchRecipients() =>
-        [
-            .. node
-                .NoticeRecipients.Where(member => member.Name != node.Name && member.Has(PresenceBatch.Capability))
-                .Select(member => member.Address),
-        ];
+        [.. node.NoticeRecipients.Where(member => member.Name != node.Name).Select(member => member.Address)];
 
-    /// <summary>Returns the other members that may have client connections.</summary>
-    private List<ClientNode> OtherNodes() =>
+    /// <summary>Returns the addresses of the other members that may have client connections.</summary>
+    private List<string> OtherNodes() =>
         [
             .. node
                 .NoticeRecipients.Where(member => member.Name != node.Name && member.Mode != NodeMode.BackEnd)
-                .Select(member => new ClientNode(member.Address, member.Has(ReadPositionsUpdate.Capability))),
+                .Select(member => member.Address),
         ];
 }

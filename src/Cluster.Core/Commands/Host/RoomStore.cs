@@ -141,8 +141,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         ReadAsync(() => journal.Inbox.WithLastMessagesAsync(entries));
 
     public Task<IReadOnlyList<OwnRoom>?> WithVisibleLastAsync(string user, IReadOnlyList<OwnRoom> entries) =>
-        journal.Previews is { } previews && entries.Count > 0
-            ? ReadAsync(() => previews.WithVisibleLastAsync(user, entries))
+        entries.Count > 0
+            ? ReadAsync(() => journal.Previews.WithVisibleLastAsync(user, entries))
             : Task.FromResult<IReadOnlyList<OwnRoom>?>(entries);
 
     public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) =>
@@ -158,6 +158,14 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         long? mutedUntilUnixMs,
         CommandId id
     ) => WriteAsync([.. journal.Choices.Set(room, user, level, mutedUntilUnixMs, id)], rows: 1);
+
+    public Task<IReadOnlyList<string>?> ClaimsAsync(string user) =>
+        ReadAsync(() => journal.Reader.ReadAsync(ClaimTable.Select(journal.Store, user), row => row.GetString(0)));
+
+    public Task<bool> SetClaimsAsync(string user, string data) => WriteAsync(ClaimTable.Set(journal.Store, user, data));
+
+    public Task<IReadOnlyList<string>?> BlockersOfAsync(string user) =>
+        ReadAsync(() => journal.Conversations.BlockersOfAsync(user));
 
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 

@@ -20,6 +20,13 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
             ? null
             : Rejection.Invalid("users", $"A presence query needs 1 to {UsersMax} users.");
 
-    public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context) =>
-        Result.Of(await context.Host.Presence.PresenceOfAsync(Users).ConfigureAwait(false));
+    public override async Task<Result<IReadOnlyList<PersonPresence>>> HandleAsync(RequestContext context)
+    {
+        var people = await context.Host.Presence.PresenceOfAsync(Users).ConfigureAwait(false);
+        if (await Blockers.OfCallerAsync(context).ConfigureAwait(false) is not { } blockers)
+            return Rejections.DatabaseUnavailable();
+        return Result.Of<IReadOnlyList<PersonPresence>>([
+            .. people.Select(person => blockers.Contains(person.User) ? Blockers.PresenceOf(person.User) : person),
+        ]);
+    }
 }

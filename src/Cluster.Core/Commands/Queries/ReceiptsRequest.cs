@@ -19,6 +19,8 @@ internal sealed record ReceiptsRequest(string Room) : Request<IReadOnlyList<Read
             membership.Members > ReadReceipt.MembersMax
                 ? []
                 : await context.Host.Store.ReceiptsAsync(Room!).ConfigureAwait(false);
-        return receipts is null ? Rejections.DatabaseUnavailable() : Result.Of(receipts);
+        if (receipts is null || await Blockers.OfCallerAsync(context).ConfigureAwait(false) is not { } blockers)
+            return Rejections.DatabaseUnavailable();
+        return Result.Of<IReadOnlyList<ReadReceipt>>([.. receipts.Where(receipt => !blockers.Contains(receipt.User))]);
     }
 }

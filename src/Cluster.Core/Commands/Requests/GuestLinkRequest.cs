@@ -26,8 +26,6 @@ internal sealed record GuestLinkRequest(string Room, DateTimeOffset? Until)
                 "until",
                 $"A guest link must expire within the next {GuestLink.LifetimeMax.Days} days."
             );
-        if (RoomRequest.CheckClusterSupport(ConferenceWire.GuestsCapability, context.Host) is { } unsupported)
-            return unsupported;
 
         var state = (await context.Host.MembershipAsync(Room!, "", withState: true).ConfigureAwait(false)).Conference;
         var caller = context.Caller;

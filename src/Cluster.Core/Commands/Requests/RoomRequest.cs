@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
-using ActorCluster.Membership;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Commands;
@@ -18,9 +17,6 @@ namespace ActorCluster.Commands;
 internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId Id, long After = IRoomHost.Unordered)
     : Request<RoomReply>(Room)
 {
-    /// <summary>The rejection code for a command that some cluster member does not support yet.</summary>
-    public const string NotSupported = "NotSupported";
-
     /// <summary>
     /// The longest text, in UTF-16 code units, that the application's calls send to a room. No room accepts a longer
     /// text, and it might not fit into a frame between nodes, so it is rejected here.
@@ -70,11 +66,6 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
 
     public override async Task<Result<RoomReply>> HandleAsync(RequestContext context)
     {
-        if (
-            RequiredCapability(context) is { } capability
-            && CheckClusterSupport(capability, context.Host) is { } unsupported
-        )
-            return unsupported;
         if (Command is DeleteRoomCommand && !context.Caller.IsTrusted && !context.Host.Inbox.ClientsDeleteRooms)
             return new Rejection(
                 nameof(RoomRefusal.NotAllowed),
@@ -136,22 +127,8 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             HasIdempotencyKey = Command.HasIdempotencyKey,
         };
         var result = await (this with { Command = placeholder }).HandleAsync(context).ConfigureAwait(false);
-        return result is { Rejection.Code: NotSupported } or { Value.Refusal: RoomRefusal.Filtered }
-            ? rejection
-            : result;
+        return result is { Value.Refusal: RoomRefusal.Filtered } ? rejection : result;
     }
-
-    /// <summary>
-    /// Returns the capability that all cluster members must announce for this command; null for none. A
-    /// <i>capability</i> is a name by which a node announces that its release supports a feature.
-    /// </summary>
-    private string? RequiredCapability(RequestContext context) =>
-        Command switch
-        {
-            JoinCommand when context.Caller.Guest is not null => ConferenceWire.GuestsCapability,
-            DeleteCommand when ConferenceKey.Is(Room!) => ConferenceWire.Capability,
-            _ => Command.Capability ?? RoomCodecs.All.Of(Command).Capability,
-        };
 
     /// <summary>
     /// Returns whether the command's target is the caller, and the action may change the caller's room list. The room
@@ -189,19 +166,14 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     }
 
     /// <summary>
-    /// Adds the caller's administrator or guest status to the command, and the conference fields that may be used only
-    /// when all members support them.
+    /// Adds the caller's administrator or guest status to the command, and the fields that only a conference reads.
     /// </summary>
     private RoomCommand PrepareCommand(RequestContext context)
     {
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
         if (command is JoinCommand guestJoin && context.Caller.Guest is { } link)
             command = guestJoin with { GuestLinkGeneration = link.Generation };
-        if (
-            command is SayCommand
-            || !ConferenceKey.Is(Room!)
-            || context.Host.MemberWithout(ConferenceWire.Capability) is not null
-        )
+        if (command is SayCommand || !ConferenceKey.Is(Room!))
             return command;
         return command switch
         {
@@ -210,24 +182,5 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
             CreateCommand create => create with { Device = Device },
             _ => command,
         };
-    }
-
-    /// <summary>
-    /// Returns null if this node is serving and all cluster members announce the capability, which means that their
-    /// releases support the feature. Otherwise returns a rejection.
-    /// </summary>
-    public static Rejection? CheckClusterSupport(string capability, IRoomHost host)
-    {
-        if (host.State == HostState.NotServing)
-            return new Rejection(nameof(CallFailure.Unavailable), "This node is not ready; try again.")
-            {
-                RetryAfterMs = 500,
-            };
-        if (host.MemberWithout(capability) is not { } older)
-            return null;
-        return new Rejection(
-            NotSupported,
-            $"Node {older} runs an older release that does not know this command. It works once all nodes are updated."
-        );
     }
 }

@@ -41,8 +41,6 @@ internal sealed record AppendRequest(string Room, long MessageSeq, long Number, 
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        if (RoomRequest.CheckClusterSupport(StreamCodec.Capability, context.Host) is { } unsupported)
-            return unsupported;
         var (piece, rejection) = await FilterAsync(context).ConfigureAwait(false);
         if (rejection is not null)
             return rejection;

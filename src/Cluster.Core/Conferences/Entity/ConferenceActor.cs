@@ -1,3 +1,4 @@
+using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Placement;
 using ActorCluster.Rooms;
@@ -17,8 +18,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
 
     /// <summary>How long a conference without participants keeps its media server.</summary>
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan RetryDelayMin = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan RetryDelayMax = TimeSpan.FromSeconds(60);
+    private static readonly Backoff PlacementBackoff = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(60));
 
     /// <summary>
     /// The reason in the result of a release. Like a rejected placement, that result has no node, so only this text
@@ -34,7 +34,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
     private readonly TimeProvider _time;
     private TimeSpan _mediaLastNeededAt;
     private TimeSpan _nextPlacementAt;
-    private TimeSpan _retryDelay = RetryDelayMin;
+    private int _failedPlacements;
 
     /// <summary>
     /// The address of the node through which the first participant joined. Placement assumes that all participants are
@@ -247,10 +247,10 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
             case null:
                 // The call failed, and may or may not have been written to the database. The placement is unconfirmed,
                 // so it is requested again after a delay.
-                _nextPlacementAt = Now + RetryDelayMin;
+                _nextPlacementAt = Now + PlacementBackoff.First;
                 break;
             case { Node: { } node } decision:
-                _retryDelay = RetryDelayMin;
+                _failedPlacements = 0;
                 ExecuteOwn(
                     new ConferenceCommand.Place(
                         new MediaPlace(node, decision.IncarnationId, decision.Reason) { HasRelays = decision.HasRelays }
@@ -265,8 +265,7 @@ internal sealed class ConferenceActor : RoomActor, IWithTimers
                 // No node has a media server, or all are full. That seldom changes at once, so retry with a growing
                 // delay. If the conference's current node is still a member, this case does not apply: only a move was
                 // rejected, and the conference stays where it is.
-                _nextPlacementAt = Now + _retryDelay;
-                _retryDelay = _retryDelay * 2 < RetryDelayMax ? _retryDelay * 2 : RetryDelayMax;
+                _nextPlacementAt = Now + PlacementBackoff.After(_failedPlacements++);
 
                 // Store only the first rejection, although the load numbers in its reason change with each attempt. If
                 // the conference has no placement and no node has a media server, store nothing: such an application

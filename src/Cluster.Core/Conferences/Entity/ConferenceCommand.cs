@@ -22,8 +22,6 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
 
         public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
-        public override string? Capability => Plan.IsWebinar ? ConferenceWire.StagesCapability : null;
-
         public override Rejection? Validate(RoomKind kind) =>
             Plan.FindError() is { } error ? Rejection.Invalid("plan", error) : null;
     }
@@ -63,15 +61,6 @@ internal abstract record ConferenceCommand(string User) : RoomCommand(User)
                 or ConferenceAct.Unhand
                 or ConferenceAct.Unstage when Whom.Length == 0 || Whom == User => RoomEffects.None,
                 _ => RoomEffects.Moderate,
-            };
-
-        public override string? Capability =>
-            Act switch
-            {
-                ConferenceAct.Invite => ConferenceWire.Capability,
-                ConferenceAct.RevokeLinks => ConferenceWire.GuestsCapability,
-                ConferenceAct.Stage or ConferenceAct.Unstage => ConferenceWire.StagesCapability,
-                _ => null,
             };
 
         public override Rejection? Validate(RoomKind kind)

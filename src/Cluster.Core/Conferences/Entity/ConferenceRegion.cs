@@ -22,7 +22,7 @@ internal static class ConferenceRegion
     public static Task<IActorRef> StartAsync(
         ActorSystem system,
         RegionPlan plan,
-        RoomSettings settings,
+        CallLimits settings,
         RoomActorSetup actorSetup,
         IShardAllocationStrategy placement,
         ConferenceMedia? media

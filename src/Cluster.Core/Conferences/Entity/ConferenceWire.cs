@@ -11,22 +11,10 @@ namespace ActorCluster.Conferences;
 /// <remarks>
 /// Those messages are nested, as bytes, in the commands and events of <c>rooms.proto</c>, whose fields all kinds of
 /// rooms share. There, <c>Off</c> is a general flag whose meaning depends on the
-/// command or event, and <c>Title</c> holds the zone of an assignment. A <i>capability</i> is a name by which a node
-/// announces that its release supports a feature. The feature is used only once all members announce it.
+/// command or event, and <c>Title</c> holds the zone of an assignment.
 /// </remarks>
 internal sealed class ConferenceWire : IRoomCodec
 {
-    /// <summary>
-    /// The capability for reopened conferences, rescheduling, invitations, deleted messages and changes of device.
-    /// </summary>
-    public const string Capability = "actorcluster:meetings";
-
-    /// <summary>The capability for sending guests through the lobby, and for revoking guest links.</summary>
-    public const string GuestsCapability = "actorcluster:guests";
-
-    /// <summary>The capability for webinars, and for assigning participants to media servers.</summary>
-    public const string StagesCapability = "actorcluster:stages";
-
     public void Register(RoomCodecs codecs)
     {
         // A command is registered with its number on the wire and its name, and an event with its manifest.
@@ -39,9 +27,12 @@ internal sealed class ConferenceWire : IRoomCodec
         codecs.Command<ConferenceCommand.Reschedule>(
             21,
             "Reschedule",
-            reschedule => new() { Plan = ToWire(new ConferencePlan { Starts = reschedule.Starts }).ToByteString() },
-            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)).Starts),
-            Capability
+            reschedule =>
+                new()
+                {
+                    Plan = ToWire(new ConferencePlan { Starts = reschedule.Starts, HasLobby = false }).ToByteString(),
+                },
+            wire => new(wire.User, From(Wire.Plan.Parser.ParseFrom(wire.Plan)).Starts)
         );
         codecs.Command<ConferenceCommand.Do>(
             5,

@@ -181,10 +181,7 @@ internal sealed class MediaKeeper : IAsyncDisposable
                 var isDrainOverdue = drainDeadline <= DateTimeOffset.UtcNow;
                 var mayKeepPinned = !_isLeaving && state != MediaServerState.None && !isDrainOverdue;
 
-                // Media relays are offered only once the releases of all cluster members support them.
-                var hasRelays =
-                    _server is IRelayServer { HasRelays: true }
-                    && _host.MemberWithout(ConferenceWire.StagesCapability) is null;
+                var hasRelays = _server is IRelayServer { HasRelays: true };
                 if (
                     (state, mayKeepPinned, hasRelays) != reported
                     || Stopwatch.GetElapsedTime(reportedAt) >= ReportEvery

@@ -29,7 +29,9 @@ internal sealed class Conference : IRoomRules
     public const int KnownMax = 5_000;
 
     private readonly ParticipantSet _participants = new();
-    private ConferencePlan _plan = new();
+
+    /// <summary>A conference that a join has created has no lobby, because it has no plan of its own.</summary>
+    private ConferencePlan _plan = new() { HasLobby = false };
     private string? _createdBy;
     private bool _hasEnded;
     private bool _isPinned;
@@ -110,7 +112,7 @@ internal sealed class Conference : IRoomRules
 
     /// <summary>Returns the sequence number of the first event that a user may read.</summary>
     /// <remarks>
-    /// Normally that is the event that admitted the user. Release 0.2.0 did not record admissions in its snapshots. If
+    /// Normally that is the event that admitted the user. A stored snapshot may lack admissions. If
     /// none is recorded and the conference has a lobby, the event of the user's current status, such as their join, is
     /// used instead.
     /// </remarks>

@@ -134,7 +134,7 @@ internal static class ConferenceRules
     /// <remarks>
     /// The application may since have given the user's id to a new user, the id's <i>next owner</i>, who keeps the
     /// rights that they have gained. The erased user's leave and any change of hosts are stored first, as ordinary
-    /// events. Clients of older releases skip the <see cref="ErasedEvent"/>, and would otherwise miss those changes.
+    /// events, so that clients and handlers need no rules of their own for the <see cref="ErasedEvent"/>.
     /// </remarks>
     private static IEnumerable<RoomEvent> ErasureEvents(Conference conference, EraseCommand erase)
     {

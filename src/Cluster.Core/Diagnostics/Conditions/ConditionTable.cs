@@ -65,7 +65,8 @@ internal sealed class ConditionTable(StoreAddress store, StoreSession db)
 
         var changed = await db.RunAsync(
                 $"""
-                INSERT INTO {_table} AS known
+                INSERT INTO {_table} AS known(
+                    code, subject, is_fault, said, nodes, opened_at, quiet_since, closed_at, flaps)
                 VALUES(@code, @subject, @fault, @said, @nodes, @opened, @quiet, @closed, @flaps)
                 ON CONFLICT (code, subject) DO UPDATE
                 SET is_fault = @fault, said = @said, nodes = @nodes, opened_at = @opened, quiet_since = @quiet,

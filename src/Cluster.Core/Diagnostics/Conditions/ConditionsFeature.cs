@@ -6,6 +6,8 @@ using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Diagnostics;
 
@@ -15,8 +17,8 @@ namespace ActorCluster.Diagnostics;
 /// </summary>
 internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) : NodeFeature
 {
-    /// <summary>A node announces that it records the codes of its findings, and knows this release's jobs.</summary>
-    public const string Capability = "actorcluster:conditions";
+    /// <summary>The capability of nodes that can open and close conditions.</summary>
+    private const string Capability = "actorcluster:conditions";
 
     public static readonly IReadOnlyList<Migration> Tables = [new("conditions", 1, ConditionTable.Statements)];
 
@@ -37,6 +39,12 @@ internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) :
     /// <summary>Returns whether a finding says nothing about the node that has made it.</summary>
     public static bool ConcernsCluster(Finding finding) =>
         finding.Code is Codes.JobsFailed or Codes.JobsFailing or Codes.BackupOld or Codes.BackupUnhosted;
+
+    public override void Configure(NodeContext context)
+    {
+        node.Capabilities.Add(Capability);
+        _backups.ExpectsFirst = context.Services.GetService<IHostEnvironment>()?.IsDevelopment() != true;
+    }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.Run(

@@ -164,6 +164,8 @@ internal abstract class EntityActor : PersistentActor
             // The actor keeps running to report the error. If it stopped here, each call would start another recovery.
             _state = EntityState.Unreadable;
             _rejection = LogAndCreateFailure($"cannot be read at event {LastSequenceNr}: {cause.Message}");
+            if (cause.InnerException is NewerBuildException)
+                _rejection = _rejection with { Kind = CallFailure.Unavailable };
         }
 
         return true;

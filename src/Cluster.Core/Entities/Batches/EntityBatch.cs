@@ -12,14 +12,7 @@ namespace ActorCluster.Entities;
 /// batch by a gap. It is 0 for a batch of requests, because lost requests are retried anyway.
 /// </param>
 /// <param name="Items">The messages, in order.</param>
-internal sealed record EntityBatch(long Number, IReadOnlyList<IWire> Items) : IWire, IDeadLetterSuppression
-{
-    /// <summary>
-    /// The capability, a string by which a node announces that it understands batches. Nodes send batches only while
-    /// all members announce it. Its value never changes.
-    /// </summary>
-    public const string Capability = "actorcluster:mail";
-}
+internal sealed record EntityBatch(long Number, IReadOnlyList<IWire> Items) : IWire, IDeadLetterSuppression { }
 
 /// <summary>
 /// Asks, through the shard region, which node hosts an entity. The entity replies without waiting for its recovery.

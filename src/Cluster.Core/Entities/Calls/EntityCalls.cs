@@ -112,7 +112,7 @@ internal sealed class EntityCalls(
     {
         _load.Tick(nowMs);
         routes.PauseMs = _load.PauseMs(_calls.Count);
-        routes.Tick(regions.Inbox is not null && node.MemberWithout(EntityBatch.Capability) is null, nowMs);
+        routes.Tick(regions.Inbox is not null, nowMs);
         var (toRetry, timedOut) = _calls.CollectDue(nowMs);
         foreach (var call in toRetry)
             Send(call, nowMs);

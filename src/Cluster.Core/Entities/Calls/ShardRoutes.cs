@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorCluster.Common;
 
 namespace ActorCluster.Entities;
 
@@ -14,9 +15,8 @@ namespace ActorCluster.Entities;
 /// </param>
 internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion, string)?> shardOf)
 {
-    // The first and the longest delay before an unanswered LocateEntity is sent again.
-    private const int AskAgainMs = 50;
-    private const int AskAgainMsMax = 400;
+    /// <summary>The delays before an unanswered <see cref="LocateEntity"/> is sent again.</summary>
+    private static readonly Backoff s_askAgain = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromMilliseconds(400));
 
     private readonly Lock _lock = new();
     private readonly Dictionary<(EntityRegion Region, string Shard), Shard> _shards = [];
@@ -115,8 +115,8 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
                 return;
             _beingLocated.Add(shard);
             shard.Home = null;
-            shard.AskAtMs = nowMs + (2 * AskAgainMs);
-            shard.PauseMs = AskAgainMs;
+            shard.AskAtMs = nowMs + (long)s_askAgain.After(1).TotalMilliseconds;
+            shard.Asks = 0;
             outbox.Add(new LocateEntity(key), previousHome);
         }
     }
@@ -139,7 +139,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
     /// <summary>
     /// Retries the pending lookups or, while batches cannot be used, sends the held calls through the region.
     /// </summary>
-    /// <param name="usesBatches">Whether all members understand batches.</param>
+    /// <param name="usesBatches">False while this node starts, and cannot receive batches yet.</param>
     /// <param name="nowMs">The time of <see cref="EntityCalls.NowMs"/>.</param>
     public void Tick(bool usesBatches, long nowMs)
     {
@@ -173,8 +173,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
             shard.ResetBackoff();
         if (nowMs < shard.AskAtMs)
             return;
-        shard.AskAtMs = nowMs + shard.PauseMs;
-        shard.PauseMs = Math.Min(2 * shard.PauseMs, AskAgainMsMax);
+        shard.AskAtMs = nowMs + (long)s_askAgain.After(shard.Asks++).TotalMilliseconds;
         outbox.Add(new LocateEntity(key));
     }
 
@@ -211,7 +210,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         /// <summary>The earliest time at which the next <see cref="LocateEntity"/> is sent.</summary>
         public long AskAtMs { get; set; }
 
-        public int PauseMs { get; set; }
+        public int Asks { get; set; }
 
         /// <summary>Forgets the shard's node if a call's last attempt did not succeed there.</summary>
         public void ForgetHomeOf(PendingCall call)
@@ -223,7 +222,7 @@ internal sealed class ShardRoutes(CallOutbox outbox, Func<string, (EntityRegion,
         public void ResetBackoff()
         {
             AskAtMs = 0;
-            PauseMs = AskAgainMs;
+            Asks = 0;
         }
     }
 }

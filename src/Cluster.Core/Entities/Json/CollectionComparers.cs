@@ -70,7 +70,7 @@ internal sealed class CollectionComparers
 
     /// <summary>
     /// Returns the collection unchanged if its type takes no such comparer, or if the comparer would merge keys, which
-    /// a snapshot of release 0.3.0 may hold. <see cref="CopyCheck"/> reports a comparer that is thus lost.
+    /// a stored snapshot may hold. <see cref="CopyCheck"/> reports a comparer that is thus lost.
     /// </summary>
     public static object WithComparer(object collection, object comparer)
     {

@@ -54,7 +54,7 @@ internal sealed class HeldState<TState>(StateCodec<TState> codec, TState initial
         }
         catch (ArgumentException) when (_json is not null || !codec.MayBeMutable)
         {
-            // Release 0.3.0 dropped comparers, and so may have accepted keys that the comparer takes for duplicates.
+            // Stored events may have been accepted without the comparer, with keys that it takes for duplicates.
             Set(apply(codec.ReadPlain(_json ?? codec.WriteAnySize(Value))), json: null);
         }
 

@@ -110,7 +110,7 @@ internal class JsonCodec
     public NamedJson WriteUnverified(object value) => new(NameOf(value), JsonOf(value));
 
     /// <inheritdoc cref="ShapeCheck.FindChange" />
-    public string? FindChange(NamedJson stored) =>
+    public ShapeChange? FindChange(NamedJson stored) =>
         _types.TryGetValue(stored.Name, out var type) && CheckShape(stored, type) is { } change && !WouldWrite(stored)
             ? change
             : null;
@@ -131,8 +131,8 @@ internal class JsonCodec
             RequireUnchanged(sent);
     }
 
-    public InvalidDataException ChangedError(NamedJson stored, string change) =>
-        new($"The {_noun} '{stored.Name}' is from another build, and does not fit its type: {change}.");
+    public InvalidDataException ChangedError(NamedJson stored, ShapeChange change) =>
+        new($"The {_noun} '{stored.Name}' is from another build, and does not fit its type: {change.Text}.");
 
     /// <summary>Returns the hash of <see cref="CommandMeaning"/>; 0 if no type has the command's name.</summary>
     public uint MeaningOf(NamedJson command, string? user) =>
@@ -165,7 +165,7 @@ internal class JsonCodec
     public object? Read(NamedJson named) =>
         _readers.TryGetValue(named.Name, out var reader) ? reader.Read(named.Json) : null;
 
-    private string? CheckShape(NamedJson stored, Type type)
+    private ShapeChange? CheckShape(NamedJson stored, Type type)
     {
         try
         {
@@ -174,7 +174,7 @@ internal class JsonCodec
         catch (Exception cause) // Constructors and converters are the application's code.
         {
             // The value may still be readable as a whole. The result is public, so it must not quote the value.
-            return $"reading a part of it throws {cause.GetType().Name}";
+            return new($"reading a part of it throws {cause.GetType().Name}");
         }
     }
 

@@ -101,7 +101,7 @@ internal sealed record JsonEvent(NamedJson Content, long AtUnixMs, string? User)
     public uint Fingerprint { get; init; }
 
     /// <summary>
-    /// The command's <see cref="CommandMeaning"/>; 0 for a private id, and in the events of release 0.3.0.
+    /// The command's <see cref="CommandMeaning"/>; 0 for a private id, and in events that were stored without it.
     /// </summary>
     public uint Meaning { get; init; }
 

@@ -4,6 +4,11 @@ using static ActorCluster.Entities.PropertyFacts;
 
 namespace ActorCluster.Entities;
 
+/// <summary>How a type differs from the one that wrote a value.</summary>
+/// <param name="Text">Describes the difference.</param>
+/// <param name="IsAddition">Whether the value only has more than the type, as one of a newer build would.</param>
+internal sealed record ShapeChange(string Text, bool IsAddition = false);
+
 /// <summary>
 /// Finds the changes of a type that the serializer would silently misread in stored JSON: renamed properties and
 /// renumbered enum members.
@@ -12,12 +17,15 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
 {
     private string? _change;
 
+    /// <summary>The first further property or enum member, which a newer build may have added.</summary>
+    private string? _addition;
+
     /// <summary>Describes how the type differs from the one that wrote the value; null if it still fits.</summary>
-    public static string? FindChange(NamedJson stored, JsonTypeInfo type)
+    public static ShapeChange? FindChange(NamedJson stored, JsonTypeInfo type)
     {
         var check = new ShapeCheck(stored.Notes);
         check.Visit(stored.Json, type);
-        return check._change;
+        return (check._change ?? check._addition) is { } text ? new(text, IsAddition: check._change is null) : null;
     }
 
     protected override void OnEnum(JsonElement number, JsonTypeInfo type, string path)
@@ -27,7 +35,10 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
             return;
         var member = number.Deserialize(type)!;
         if (!IsNameOf(member, name))
-            _change ??= $"'{path}' was stored as {name}, but now reads as {member}";
+            Note(
+                $"'{path}' was stored as {name}, but now reads as {member}",
+                isAddition: !Enum.IsDefined(member.GetType(), member) && !Enum.TryParse(member.GetType(), name, out _)
+            );
     }
 
     protected override void OnProperty(TypedObject owner, JsonPropertyInfo property, JsonElement value, string path)
@@ -47,7 +58,7 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
     protected override void OnUnknown(TypedObject owner, JsonElement value, string path)
     {
         if (!WasComputed(path) && (!WasDefault(value, path) || owner.LacksAProperty))
-            _change ??= $"no member reads the stored property '{path}'";
+            Note($"no member reads the stored property '{path}'", isAddition: !owner.LacksAProperty);
     }
 
     protected override void OnMissing(TypedObject owner, JsonPropertyInfo property, string path)
@@ -76,6 +87,14 @@ internal sealed class ShapeCheck(IReadOnlyDictionary<string, string>? notes) : S
         JsonShape.TypeOf(property) is not null
         && (HasField(owner.Type, property) || owner.LacksAProperty)
         && !(owner.Rewrite().TryGetProperty(property.Name, out var read) && UnorderedJson.AreSame(stored, read));
+
+    private void Note(string text, bool isAddition)
+    {
+        if (isAddition)
+            _addition ??= text;
+        else
+            _change ??= text;
+    }
 
     private bool WasComputed(string path) => notes?.ContainsKey(ShapeNotes.ComputedKey(path)) == true;
 

@@ -80,7 +80,7 @@ internal sealed class StateCodec<TState>
         return
             !Write(state).SequenceEqual(json)
             && ShapeCheck.FindChange(new("", json), _options.GetTypeInfo(typeof(TState))) is { } change
-            ? throw new InvalidDataException(change)
+            ? throw new InvalidDataException(change.Text)
             : state;
     }
 
@@ -114,7 +114,7 @@ internal sealed class StateCodec<TState>
         return (TState)(_comparers?.Restore(state) ?? state);
     }
 
-    /// <summary>Reads a state without its comparers, as a running entity of release 0.3.0 had it.</summary>
+    /// <summary>Reads a state without its comparers.</summary>
     public TState ReadPlain(byte[] json) => (TState)_reader.Read(json);
 
     /// <summary>Returns a public value in which two states differ; null if there is none.</summary>

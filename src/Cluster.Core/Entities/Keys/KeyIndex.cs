@@ -62,20 +62,6 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
 
     public static string BeingRebuilt(string kind) => $"The keys of the kind '{kind}' are being rebuilt. Retry later.";
 
-    /// <summary>
-    /// Returns the statement that invalidates the keys which a node of release 0.3.0 may have left stale. Run it before
-    /// that node's rows, which are the only evidence, leave the membership table.
-    /// </summary>
-    public static StoreStatement BeforeForgetting(StoreAddress store, string name) =>
-        new(
-            $"""
-            DELETE FROM {store.Table(KeyTable.Indexes)}
-            WHERE {MayBeStale(store)} AND EXISTS (
-                SELECT 1 FROM {store.Table("ac_life")} WHERE lower(name) = lower(@name) AND {IsOutdated(store)})
-            """,
-            ("name", name)
-        );
-
     /// <summary>Returns a page of ids. It waits for incomplete keys as long as a call waits for its reply.</summary>
     /// <exception cref="CallFailedException">The database is unavailable, or the keys are incomplete.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(string key, string after, int limit, CancellationToken cancel)
@@ -117,8 +103,7 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
     }
 
     /// <summary>
-    /// The SQL condition that a kind's last possible host had other keys, or is unknown. A node of release 0.3.0
-    /// neither invalidates keys nor announces its kinds, so each counts as a host.
+    /// The SQL condition that a kind's last possible host had other keys, or is unknown.
     /// </summary>
     private static string MayBeStale(StoreAddress store) =>
         $"""
@@ -126,12 +111,9 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
                 SELECT {store.Sql.Position}(roles || ',', '{CapabilityPrefix}' || kind || ':' || version || ',')
                 FROM {store.Table("ac_life")}
                 WHERE place > 0
-                    AND ({IsOutdated(store)} OR {store.Sql.Position}(roles, '{KindHosts.Prefix}' || kind || ':') > 0)
+                    AND {store.Sql.Position}(roles, '{KindHosts.Prefix}' || kind || ':') > 0
                 ORDER BY place DESC, 1 LIMIT 1), 0)
             """;
-
-    private static string IsOutdated(StoreAddress store) =>
-        $"{store.Sql.Position}(roles, '{EntityKindsFeature.Capability}') = 0";
 
     private string? FindObstacle()
     {

@@ -158,9 +158,8 @@ internal sealed partial class EntityKindFeature : RegionFeature
     }
 
     /// <summary>
-    /// Returns whether this node polls the timers. Normally the Akka.Cluster leader of the kind's role does, which is
-    /// also the rule that nodes of release 0.3.0 follow. If that leader is draining or is a front end, another member
-    /// with the role is chosen.
+    /// Returns whether this node polls the timers. Normally the Akka.Cluster leader of the kind's role does. If
+    /// that leader is draining or is a front end, another member with the role is chosen.
     /// </summary>
     private bool PollsHere(Cluster cluster)
     {
@@ -169,7 +168,7 @@ internal sealed partial class EntityKindFeature : RegionFeature
             return leader == cluster.SelfAddress;
         var hosts = Node.Snapshot.Members.Where(member => member.Has(Plan.Role!) && Node.CanReach(member));
         return Node.IsSelf(
-            TaskPlacement.ChooseAmong(Node, hosts.OrderByDescending(member => member.Address == leader?.ToString()))
+            TaskPlacement.Choose(hosts.OrderByDescending(member => member.Address == leader?.ToString()))
         );
     }
 

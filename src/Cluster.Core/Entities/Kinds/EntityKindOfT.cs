@@ -74,7 +74,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     /// </summary>
     public string StateVersion { get; }
 
-    /// <summary>The snapshots of release 0.3.0 record neither the members of enums nor the initial state.</summary>
+    /// <summary>A stored snapshot may have a version that leaves out the enums and the initial state.</summary>
     public bool AcceptsSnapshot(string version) => version == StateVersion || version == _schemaVersion;
 
     public override IJsonMemory NewMemory(string key) => new JsonMemory<TState, TCommand, TEvent>(this, IdOf(key));
@@ -101,16 +101,18 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
     public override TEvent ReadEvent(NamedJson stored, (string Id, long Seq)? place = null)
     {
         if (RejectsChangedEvents)
-            return ReadEventStrictly(stored);
+            return ReadChecked(stored, acceptsAdditions: true);
         if (place is var (id, seq) && Events.FindChange(stored) is { } change)
-            Changes.Report(stored.Name, change, id, seq);
+            Changes.Report(stored.Name, change.Text, id, seq);
         return ReadOrUpgrade(stored);
     }
 
-    public override TEvent ReadEventStrictly(NamedJson stored) =>
-        Events.FindChange(stored) is { } change
-            ? Upgrade(stored) ?? throw Events.ChangedError(stored, change)
-            : ReadOrUpgrade(stored);
+    /// <summary>Reads an event for a state. Decisions rest on that, so no value may be dropped.</summary>
+    /// <inheritdoc cref="ReadEvent" path="/exception" />
+    public TEvent ReadForReplay(NamedJson stored, (string Id, long Seq) place) =>
+        RejectsChangedEvents ? ReadEventStrictly(stored) : ReadEvent(stored, place);
+
+    public override TEvent ReadEventStrictly(NamedJson stored) => ReadChecked(stored, acceptsAdditions: false);
 
     public override NamedJson? CommandFor(string receiver, EffectBody effect, StoredOutcome outcome)
     {
@@ -153,6 +155,24 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         {
             throw new InvalidDataException($"{rule} threw {cause.GetType().Name}: {cause.Message}", cause);
         }
+    }
+
+    private TEvent ReadChecked(NamedJson stored, bool acceptsAdditions)
+    {
+        if (Events.FindChange(stored) is not { } change)
+            return ReadOrUpgrade(stored);
+        if (Upgrade(stored) is { } upgraded)
+            return upgraded;
+        if (acceptsAdditions && change.IsAddition)
+            return ReadOrUpgrade(stored);
+        var error = Events.ChangedError(stored, change).Message;
+        const string Fix = "the stored names and numbers, or convert the event in the rules' Upgrade method.";
+        throw change.IsAddition
+            ? new InvalidDataException(
+                $"{error} If that build is newer, retry once all nodes are updated. Otherwise restore {Fix}",
+                new NewerBuildException()
+            )
+            : new InvalidDataException($"{error} Restore {Fix}");
     }
 
     private TEvent ReadOrUpgrade(NamedJson stored) =>

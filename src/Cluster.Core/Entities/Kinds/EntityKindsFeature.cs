@@ -19,9 +19,6 @@ internal sealed class EntityKindsFeature(
     List<RegionFeature> regions
 ) : NodeFeature
 {
-    /// <summary>The entry by which a node announces that it knows effects and deleted entities.</summary>
-    public const string Capability = "actorcluster:effects";
-
     public static readonly IReadOnlyList<Migration> Tables =
     [
         new("entities", 1, TimerTable.Statements),
@@ -54,9 +51,6 @@ internal sealed class EntityKindsFeature(
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public static CallFailedException OutdatedFailure(string node) =>
-        new(CallFailure.Busy, $"Node {node} runs an older release. This works once all nodes are updated.");
-
     public void Add(EntityKindFeature kind)
     {
         regions.Add(kind);
@@ -76,11 +70,9 @@ internal sealed class EntityKindsFeature(
     /// <summary>Deletes an entity, and returns once none of its data is left.</summary>
     /// <param name="key">The entity's key.</param>
     /// <param name="erasedUser">The user whose erasure asks for it, which the rules may reject; null for none.</param>
-    /// <exception cref="CallFailedException">There was no reply, or a node runs an older release.</exception>
+    /// <exception cref="CallFailedException">There was no reply.</exception>
     public async Task<JsonResult> DeleteAsync(string key, string? erasedUser)
     {
-        if (node.MemberWithout(Capability) is { } outdated)
-            throw OutdatedFailure(outdated);
         var call = new JsonCall(key, host.Calls.NextNumber(), new CommandIds().Next(), NamedJson.Deletion, erasedUser);
         var result = await host.Calls.CallAsync<JsonResult>(call).ConfigureAwait(false);
         return await CallFailedException

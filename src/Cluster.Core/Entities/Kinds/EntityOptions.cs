@@ -20,15 +20,16 @@ public sealed class EntityOptions
 
     /// <summary>
     /// What happens to a stored event that no longer fits its type, as after a property was renamed. By default it is
-    /// read as well as possible, and reported. If this is true, it is passed to the rules' <c>Upgrade</c> method, and
-    /// its entity cannot be loaded unless that converts it.
+    /// passed to the rules' <c>Upgrade</c> method, and its entity cannot be loaded unless that converts it. If this is
+    /// false, it is read as well as possible and reported, and the state may be wrong.
     /// </summary>
     /// <remarks>
     /// <para>
     /// An event does not fit if it has a stored property that no member reads, lacks one that has no default, or has an
     /// enum's number that now has another name (event 2371 in the log). With this option, an entity also cannot be
     /// loaded if its replay gives a state that would lose data (event 2373); without it, reads lack that data and
-    /// commands fail.
+    /// commands fail. If an event only has a further property or enum member, as one of a newer build does, the error
+    /// is transient, and streams and feed handlers still get the event.
     /// </para>
     /// <para>
     /// The check misses an event that a snapshot covers, a changed converter, another type that reads the same JSON, a
@@ -36,7 +37,7 @@ public sealed class EntityOptions
     /// a missing property that your options or attributes would leave out for null or its default.
     /// </para>
     /// </remarks>
-    public bool RejectChangedEvents { get; set; }
+    public bool RejectChangedEvents { get; set; } = true;
 
     /// <summary>
     /// The serializer options for states, commands and events. By default, public properties and fields are written in

@@ -90,7 +90,7 @@ public interface IEntities<TState, TCommand, TEvent>
         string? after = null,
         int limit = 50,
         CancellationToken cancel = default
-    ) => throw new NotSupportedException($"{GetType().Name} does not implement FindAsync.");
+    );
 
     /// <summary>
     /// Deletes an entity's events, state, timer and keys for good. Its id cannot be used again: commands are rejected
@@ -104,9 +104,8 @@ public interface IEntities<TState, TCommand, TEvent>
     /// <param name="id">The entity's id.</param>
     /// <param name="cancel">Stops the wait; the entity may still be deleted.</param>
     /// <exception cref="ArgumentException">The id is invalid.</exception>
-    /// <exception cref="EntityException">There was no reply, or a node runs an older release.</exception>
-    Task DeleteAsync(string id, CancellationToken cancel = default) =>
-        throw new NotSupportedException($"{GetType().Name} does not implement DeleteAsync.");
+    /// <exception cref="EntityException">There was no reply.</exception>
+    Task DeleteAsync(string id, CancellationToken cancel = default);
 }
 
 /// <summary>An entity's reply to a command.</summary>

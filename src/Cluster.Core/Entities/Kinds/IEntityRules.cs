@@ -42,8 +42,7 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// Snapshots are ignored automatically once <c>Initial</c>, the names or types of the state's properties, or its
     /// enums change. Raise the version for any other change that gives stored events another result: in <c>Upgrade</c>,
     /// an event's type, a comparer, the code of your types, or a type with a converter. Raise it too after you have
-    /// repaired a type that misread events, because snapshots and keys may hold the wrong state, and for any change
-    /// while snapshots of version 0.3.0 may remain.
+    /// repaired a type that misread events, because snapshots and keys may hold the wrong state.
     /// </remarks>
     int StateVersion => 1;
 
@@ -142,7 +141,7 @@ public interface IEntityRules<TState, TCommand, TEvent>
     /// </summary>
     /// <remarks>
     /// Keys are also rebuilt when one of the two methods is first added, and when <c>StateVersion</c> is raised. It can
-    /// also happen after a node of version 0.3.0 has run, and when the cluster has no record of the kind's last host.
+    /// also happen when the cluster has no record of the kind's last host.
     /// The rebuild scans the whole journal. An entity that it cannot read keeps its old keys and is logged (event
     /// 2372). A finding then stays until that entity is deleted, stores an event, or is read by the next rebuild.
     /// </remarks>

@@ -27,12 +27,8 @@ internal sealed class KindHosts(string kind, string role)
                 + "Use the same, or stop all nodes that host the kind before you change it."
             : null;
 
-    /// <summary>Nodes of release 0.3.0 do not announce their kinds, and are not checked.</summary>
     public string? FindMissing(IEnumerable<Incarnation> members) =>
-        members.FirstOrDefault(member =>
-            member.Has(role) && member.Has(EntityKindsFeature.Capability) && !member.Has(Capability)
-        )
-            is { } other
+        members.FirstOrDefault(member => member.Has(role) && !member.Has(Capability)) is { } other
             ? $"Node {other.Name} has the role '{role}', but lacks the kind '{kind}', so calls to that kind may fail. "
                 + "Update that node, or give the kind a role of its own."
             : null;

@@ -96,7 +96,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
 
         if (seq != Head + 1)
             throw JsonRow.GapError(Head, seq);
-        var domainEvent = kind.ReadEvent(row.Content, (id, seq));
+        var domainEvent = kind.ReadForReplay(row.Content, (id, seq));
         try
         {
             _state.Replay(state => kind.Apply(state, domainEvent), row.CopiesState);

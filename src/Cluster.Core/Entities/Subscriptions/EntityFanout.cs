@@ -1,4 +1,5 @@
 using System.Numerics;
+using ActorCluster.Common;
 
 namespace ActorCluster.Entities;
 
@@ -21,8 +22,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     private const int PauseMsMax = 40;
 
     // The first and the longest delay before a read of missing events that returned none is retried.
-    private const int RetryAfterMs = 100;
-    private const int RetryAfterMsMax = 1_000;
+    private static readonly Backoff s_fillBackoff = new(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(1));
 
     private readonly List<SubscriberGroup> _groups = [];
     private volatile SubscriberGroup[] _groupsCopy = [];
@@ -282,7 +282,7 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
     /// <summary>Reads missing events from the journal until the window has caught up.</summary>
     private async Task FillAsync()
     {
-        for (var pauseMs = RetryAfterMs; ; )
+        for (var emptyReads = 0; ; )
         {
             var items = await TryReadMissingAsync().ConfigureAwait(false);
             lock (Lock)
@@ -297,8 +297,8 @@ internal class EntityFanout<TItem>(string key, EntityFanouts<TItem> fanouts, Eve
 
             WakeAll();
             if (items.Count == 0)
-                await Task.Delay(pauseMs).ConfigureAwait(false);
-            pauseMs = items.Count == 0 ? Math.Min(2 * pauseMs, RetryAfterMsMax) : RetryAfterMs;
+                await Task.Delay(s_fillBackoff.After(emptyReads)).ConfigureAwait(false);
+            emptyReads = items.Count == 0 ? emptyReads + 1 : 0;
         }
 
         WakeAll();

@@ -20,7 +20,9 @@ internal static class MissedMessages
             RoomKey.KindOf(feedEvent.Room) == RoomKind.Direct || UnreadNotices.MayMention(feedEvent.Entry, withReplies)
         );
 
-    /// <summary>Returns the people that the message is meant for, and who are offline and have not read it.</summary>
+    /// <summary>
+    /// Returns the people that the message is meant for, who are offline, have not read it, and want notices.
+    /// </summary>
     public static async Task<List<string>> FindRecipientsAsync(
         FeedEvent feedEvent,
         RoomJournal journal,
@@ -44,8 +46,10 @@ internal static class MissedMessages
                 : journal.Mentions.UnreadByAsync(room, message.Seq, withReplies);
         var addressees = await unread.ConfigureAwait(false);
         addressees.RemoveAll(journal.Bots.Has);
-        return addressees.Count == 0
-            ? addressees
-            : [.. addressees.Except(await presence.OnlineAsync(addressees, cancel).ConfigureAwait(false))];
+        if (addressees.Count == 0)
+            return addressees;
+        var silent = await journal.Choices.SilentAsync(room, addressees, message.At).ConfigureAwait(false);
+        var online = await presence.OnlineAsync(addressees, cancel).ConfigureAwait(false);
+        return [.. addressees.Except(silent).Except(online)];
     }
 }

@@ -39,19 +39,18 @@ public sealed class RoomWebhookOptions
     /// The types of event to send, such as <c>message.sent</c>, separated by commas. <c>message.missed</c> needs
     /// <c>WithPresence</c>.
     /// </summary>
-    /// <value>All but <c>message.missed</c>, <c>message.unread</c>, <c>room.deleted</c> and those of reports</value>
+    /// <value>All but <c>message.missed</c>, <c>message.unread</c> and those of reports</value>
     /// <remarks>
     /// Missed and unread messages are sent by feed handlers of their own, <c>webhook-NAME-missed</c> and
     /// <c>webhook-NAME-unread</c>.
     /// </remarks>
-    public string Events { get; set; } =
-        string.Join(',', WebhookBody.Types.Except([.. WebhookBody.Derived, WebhookBody.RoomDeleted]));
+    public string Events { get; set; } = string.Join(',', WebhookBody.Types.Except(WebhookBody.Derived));
 
     /// <summary>
     /// Whether <c>message.missed</c> and <c>message.unread</c> are also sent for the replies that
     /// <c>Cluster:Inbox:ReplyNotices</c> counts as mentions.
     /// </summary>
-    public bool ReplyNotices { get; set; }
+    public bool ReplyNotices { get; set; } = true;
 
     /// <summary>How many requests, for different rooms, are sent at once; 1 to 256.</summary>
     public int Concurrency { get; set; } = 4;
@@ -63,13 +62,7 @@ public sealed class RoomWebhookOptions
 
     internal ImmutableArray<string> Secrets => CommaList.Split(Secret);
 
-    internal FeedOptions Feed =>
-        new()
-        {
-            Concurrency = Concurrency,
-            Timeout = Timeout,
-            WithRoomDeletions = true,
-        };
+    internal FeedOptions Feed => new() { Concurrency = Concurrency, Timeout = Timeout };
 
     /// <summary>
     /// Returns the errors in these settings. They quote neither the URL nor the secret, because both may be

@@ -6,8 +6,7 @@ namespace ActorCluster.Files;
 /// </summary>
 /// <param name="Store">The store's name.</param>
 /// <param name="ClusterLocation">
-/// The location that the nodes recorded, or null if only nodes of release 0.3.0, which recorded none, have used the
-/// store.
+/// The location that the nodes recorded, or null if none has recorded one.
 /// </param>
 /// <param name="ToolLocation">The location that the CLI was given.</param>
 internal sealed record LocationMismatch(string Store, string? ClusterLocation, string ToolLocation)
@@ -15,7 +14,7 @@ internal sealed record LocationMismatch(string Store, string? ClusterLocation, s
     /// <summary>The warning about the mismatch for the operator.</summary>
     public string Text =>
         ClusterLocation is null
-            ? $"No node of release 0.4.0 or newer has recorded where the store '{Store}' is, "
+            ? $"No node has recorded where the store '{Store}' is, "
                 + $"so the tool cannot tell whether {ToolLocation} is an old copy."
             : $"The cluster has the store '{Store}' at {ClusterLocation}, but the tool has it at {ToolLocation}. "
                 + "Unless both paths lead to the same files, the tool's is an old copy: correct --files.";

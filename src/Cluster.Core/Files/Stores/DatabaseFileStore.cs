@@ -1,8 +1,7 @@
 namespace ActorCluster.Files;
 
 /// <summary>
-/// Stores file contents in the cluster's database, split into pieces. The key is the file's id, which is also where
-/// releases 0.2.0 and 0.2.1 look for the content.
+/// Stores file contents in the cluster's database, split into pieces. The key is the file's id.
 /// </summary>
 internal sealed class DatabaseFileStore(FileTables tables) : IFileStore
 {

@@ -9,12 +9,6 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class FileStores(FileTables tables, FileOwners owners) : IDisposable
 {
-    /// <summary>
-    /// The entry in <see cref="Membership.NodeState.Capabilities"/> by which a node announces that it can read files
-    /// outside the database.
-    /// </summary>
-    public const string Capability = "actorcluster:files";
-
     private readonly Dictionary<string, GuardedFileStore> _external = new(StringComparer.OrdinalIgnoreCase);
     private IFileStore? _s3;
 

@@ -28,7 +28,7 @@ public interface IChatHistory
     /// <param name="options">Null for the defaults.</param>
     /// <param name="cancel">Stops the import. What it has added stays.</param>
     /// <exception cref="HistoryException">
-    /// The archive is invalid or exceeds the retention, or a node runs an older release.
+    /// The archive is invalid or exceeds the retention.
     /// </exception>
     /// <exception cref="ChatRoomException">The database or a file store is unavailable.</exception>
     Task<HistoryReport> ImportAsync(

@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using ActorCluster.Common;
+using ActorCluster.Files;
 
 namespace ActorCluster.History;
 
@@ -7,7 +9,7 @@ namespace ActorCluster.History;
 internal static class ArchiveReader
 {
     /// <summary>The longest line, which a room with all its lists full does not reach.</summary>
-    private const int LineCharactersMax = 16 << 20;
+    private const int LineBytesMax = 32 << 20;
 
     /// <exception cref="HistoryException">The archive is invalid, or cut off.</exception>
     public static IEnumerable<ArchiveRecord> Read(ArchiveFolder folder)
@@ -20,11 +22,13 @@ internal static class ArchiveReader
                         + "For another product's export, use the tool with --format slack or --format acs."
                 );
         var place = folder.PlaceOf(ArchiveJson.FileName);
-        using var text = new StreamReader(folder.Open(ArchiveJson.FileName), new UTF8Encoding(false, true));
-        var lines = new Lines(text);
+        using var content = folder.Open(ArchiveJson.FileName);
+        var limit = new LineLimit(content);
+        using var text = new StreamReader(limit, TextFile.StrictUtf8, bufferSize: 16_384);
         string? last = null;
-        while (lines.Next(place = place with { Line = place.Line + 1 }) is { } line)
+        while (ReadLine(text, place = place with { Line = place.Line + 1 }) is { } line)
         {
+            limit.Bytes = 0;
             if (string.IsNullOrWhiteSpace(line))
                 continue;
             var record = Parse(line, place);
@@ -41,6 +45,22 @@ internal static class ArchiveReader
             throw place.Error(
                 """the archive is cut off: its last line must be {"kind":"end"}. Copy or export it again."""
             );
+    }
+
+    private static string? ReadLine(TextReader text, ArchivePlace place)
+    {
+        try
+        {
+            return text.ReadLine();
+        }
+        catch (DecoderFallbackException cause)
+        {
+            throw place.Error("this line or one soon after it is not UTF-8. Save the file as UTF-8.", cause);
+        }
+        catch (Exception cause) when (ArchiveFolder.IsReadError(cause))
+        {
+            throw place.Error($"the file cannot be read: {cause.Message}", cause);
+        }
     }
 
     /// <summary>A message as an export writes it is recognized without parsing it twice.</summary>
@@ -76,52 +96,21 @@ internal static class ArchiveReader
 
     private sealed record AnyLine(string? Kind);
 
-    /// <summary>
-    /// Unlike <see cref="TextReader.ReadLine"/>, it does not fill the memory with a line without an end.
-    /// </summary>
-    private sealed class Lines(TextReader text)
+    /// <summary>Ends a line without an end, which would fill the memory.</summary>
+    private sealed class LineLimit(Stream content) : ForwardStream
     {
-        private readonly char[] _buffer = new char[16_384];
-        private readonly StringBuilder _line = new();
-        private int _start;
-        private int _end;
-        private bool _isAfterReturn;
+        /// <summary>What has been read since the last line has ended.</summary>
+        public long Bytes { get; set; }
 
-        public string? Next(ArchivePlace place)
+        public override int Read(byte[] buffer, int offset, int count)
         {
-            _line.Clear();
-            while (_start < _end || Fill(place))
-            {
-                if (_isAfterReturn && _buffer[_start] == '\n')
-                    _start++;
-                var rest = _buffer.AsSpan(_start.._end);
-                var length = rest.IndexOfAny('\r', '\n');
-                _isAfterReturn = length >= 0 && rest[length] == '\r';
-                _line.Append(length < 0 ? rest : rest[..length]);
-                _start = length < 0 ? _end : _start + length + 1;
-                if (_line.Length > LineCharactersMax)
-                    throw place.Error($"the line has more than {LineCharactersMax:N0} characters.");
-                if (length >= 0)
-                    return _line.ToString();
-            }
-            return _line.Length > 0 ? _line.ToString() : null;
+            var read = content.Read(buffer, offset, count);
+            return (Bytes += read) <= LineBytesMax
+                ? read
+                : throw new InvalidDataException($"the line has more than {LineBytesMax:N0} bytes.");
         }
 
-        private bool Fill(ArchivePlace place)
-        {
-            try
-            {
-                _start = 0;
-                return (_end = text.Read(_buffer)) > 0;
-            }
-            catch (DecoderFallbackException cause)
-            {
-                throw place.Error("this line or one soon after it is not UTF-8. Save the file as UTF-8.", cause);
-            }
-            catch (Exception cause) when (ArchiveFolder.IsReadError(cause))
-            {
-                throw place.Error($"the file cannot be read: {cause.Message}", cause);
-            }
-        }
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            throw new NotSupportedException();
     }
 }

@@ -11,9 +11,6 @@ internal sealed record HistorySite(
     DateTimeOffset Now
 )
 {
-    /// <summary>A running node that lacks <see cref="HistoryFeature.Capability"/>; null for none.</summary>
-    public string? OlderNode { get; init; }
-
     /// <inheritdoc cref="ImportTable.IsMissing" />
     public bool LacksImportTable { get; init; }
 }

@@ -78,12 +78,6 @@ internal sealed class ImportRun
         CancellationToken cancel
     )
     {
-        var olderNode = site.OlderNode is { } node
-            ? $"Node {node} runs an older release, which would give imported events to handlers and webhooks. "
-                + "Upgrade or stop it first."
-            : null;
-        if (olderNode is not null && !options.IsDryRun)
-            throw new HistoryException(olderNode);
         using var folder = new ArchiveFolder(path);
         var mapped = new MappedUsers(site.Journal.Store, new(site.Journal.Store, connectionsMax: 1));
         var earlierIdsOf = site.LacksImportTable ? null : await mapped.ReadAsync().ConfigureAwait(false);
@@ -91,7 +85,6 @@ internal sealed class ImportRun
         var report = await check.PassAsync(read(folder), site.Now, cancel).ConfigureAwait(false);
         string?[] possible =
         [
-            olderNode,
             report.Files > 0 ? await check.FileStoreFaultAsync().ConfigureAwait(false) : null,
             check._continuesEarlier ? check._users.ConflictWithEarlier(check.Limits.Erased) : null,
         ];

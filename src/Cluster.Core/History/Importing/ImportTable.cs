@@ -62,7 +62,8 @@ internal sealed class ImportTable(StoreAddress store, StoreReader reader)
     public StoreStatement Record(TargetRoom room, long lastId) =>
         new(
             $"""
-            INSERT INTO {_table} VALUES(@source, @room, @deleted, @last, @head, 0)
+            INSERT INTO {_table}(source, room, deleted_seq, last_id, head, announced)
+            VALUES(@source, @room, @deleted, @last, @head, 0)
             ON CONFLICT (source, room) DO UPDATE
                 SET deleted_seq = @deleted, last_id = @last, head = @head, announced = 0
             """,

@@ -32,7 +32,7 @@ internal sealed class MappedUsers(StoreAddress store, StoreReader reader)
 
     public StoreStatement Add(string former, string id) =>
         new(
-            $"INSERT INTO {_table} VALUES(@former, @id) ON CONFLICT DO NOTHING",
+            $"INSERT INTO {_table}(former, user_name) VALUES(@former, @id) ON CONFLICT DO NOTHING",
             ("former", ArchiveCheck.HashOf(former)),
             ("id", id)
         );

@@ -54,9 +54,7 @@ internal sealed class TransferReceiver(HistorySite site, TenantRows tenant, Stre
         if (start.Release != TransferSender.Release)
             return $"The other cluster runs release {start.Release}, and this one {TransferSender.Release}. "
                 + "Upgrade the older.";
-        if (site.OlderNode is { } node)
-            return $"Node {node} runs an older release. Upgrade or stop it first.";
-        if (EventRetention.StrictestOf([start.Retention, site.Retention]) != start.Retention)
+        if (EventRetention.LongestOf([start.Retention, site.Retention]) != site.Retention)
             return "This cluster's Cluster:Retention is shorter than the other's, so history would be lost.";
         if (start.Bots.Find(bot => !site.Journal.Bots.Has(bot)) is { } missing)
             return $"This cluster lacks the bot '{missing}', which has conversations with the tenant's users.";

@@ -3,8 +3,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Persistence;
 
 /// <summary>
-/// The tables of the journal. Their names differ from those of the classic engine (the implementation before Akka.NET),
-/// which may share the database.
+/// The tables of the journal. Their names differ from those that an upgrade takes rooms over from.
 /// </summary>
 internal static class JournalSchema
 {

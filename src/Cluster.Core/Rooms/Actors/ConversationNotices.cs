@@ -35,8 +35,7 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
         if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User))
             _leftAt[command.User] = head;
         else if (command is JoinCommand && _leftAt.Remove(command.User))
-            // A node of release 0.2.1 does not unhide the conversation when it handles a join, so it may still be
-            // hidden.
+            // The node that handles the join may fail before it has shown the conversation again.
             _mayBeHidden = true;
     }
 
@@ -52,8 +51,9 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
                 _leftAt.Clear();
                 _mayBeHidden = false;
                 break;
-            case BlockedEvent blocked: // The other user's invitations disappear from the list, or reappear.
-                setup.NotifyRoomsChanged(blocked.User);
+            case BlockedEvent: // The blocker's list of invitations changes, and so does what the other may see of them.
+                foreach (var user in RoomKey.UsersOf(room))
+                    setup.NotifyRoomsChanged(user);
                 break;
             case SaidEvent when _mayBeHidden || _leftAt.Count > 0:
                 var left = _leftAt.Where(leave => leave.Value < seq).Select(leave => leave.Key).ToList();

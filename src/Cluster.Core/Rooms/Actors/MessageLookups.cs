@@ -5,7 +5,7 @@ namespace ActorCluster.Rooms;
 
 /// <summary>
 /// The queue of a room's commands that need data from the database before they can be decided: changes of a message,
-/// and messages with files. Each lookup starts only after the previous command is committed.
+/// replies, and messages with files. Each lookup starts only after the previous command is committed.
 /// </summary>
 /// <remarks>It belongs to the room's actor, and may be used only while that actor handles a message.</remarks>
 internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef actor)
@@ -19,7 +19,8 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
     /// <summary>The sequence number of the room's newest event when the last queued command was decided.</summary>
     public long DecidedAt { get; set; }
 
-    public static bool IsNeeded(RoomCommand command) => command is ChangeCommand or SayCommand { Files.Count: > 0 };
+    public static bool IsNeeded(RoomCommand command) =>
+        command is ChangeCommand or SayCommand { Files.Count: > 0 } or SayCommand { Reply: > 0 };
 
     public bool Has(RoomCommand command) => _waiting.Any(waiting => waiting.Call.Command == command);
 
@@ -55,18 +56,36 @@ internal sealed class MessageLookups(string room, RoomJournal journal, IActorRef
     {
         if (command is SayCommand say)
         {
-            List<string> ids = [.. say.Files.Union(say.Thumbnails.Values.Select(thumbnail => thumbnail.Id))];
-            var attachable = await journal.Files.FindAttachableAsync(room, say.User, ids).ConfigureAwait(false);
-            return new Result(say with { AttachableFiles = Thumbnail.Assign(say.Files, say.Thumbnails, attachable) });
+            say = await WithReplyAsync(say).ConfigureAwait(false);
+            return new Result(await WithFilesAsync(say).ConfigureAwait(false));
         }
 
         var change = (ChangeCommand)command;
         var row = await journal.FindAsync(room, change.MessageSeq).ConfigureAwait(false);
         change = change with { Original = row?.Event as SaidEvent };
+        if (change.NeedsFirstKept && await journal.ReadAsync(room, after: 0, 1).ConfigureAwait(false) is [var first])
+            change = change with { FirstKept = first.Seq };
         return new Result(change is EndStreamCommand end ? await WithDraftAsync(end).ConfigureAwait(false) : change)
         {
             Message = row,
         };
+    }
+
+    private async Task<SayCommand> WithReplyAsync(SayCommand say) =>
+        say.Reply > 0 && await journal.FindAsync(room, say.Reply).ConfigureAwait(false) is { Event: not SaidEvent }
+            ? say with
+            {
+                RepliesToOtherEvent = true,
+            }
+            : say;
+
+    private async Task<SayCommand> WithFilesAsync(SayCommand say)
+    {
+        if (say.Files.Count == 0)
+            return say;
+        List<string> ids = [.. say.Files.Union(say.Thumbnails.Values.Select(thumbnail => thumbnail.Id))];
+        var attachable = await journal.Files.FindAttachableAsync(room, say.User, ids).ConfigureAwait(false);
+        return say with { AttachableFiles = Thumbnail.Assign(say.Files, say.Thumbnails, attachable) };
     }
 
     private async Task<EndStreamCommand> WithDraftAsync(EndStreamCommand end)

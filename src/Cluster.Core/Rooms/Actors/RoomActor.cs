@@ -80,7 +80,7 @@ internal abstract class RoomActor : EntityActor
         // The retention normally runs after a snapshot is saved. But most rooms save their snapshot only when they
         // stop, so apply the row limit now, at the next start. A room below that limit needs no query here, because
         // RoomExpiry applies the age limit.
-        if (_setup.Retention.Rows > 0 && SnapshotSeq > _setup.Retention.Rows)
+        if (_journal.Retention().Rows is > 0 and var rows && SnapshotSeq > rows)
             ApplyRetention(SnapshotSeq);
     }
 
@@ -241,10 +241,11 @@ internal abstract class RoomActor : EntityActor
     private void ApplyRetention(long snapshot)
     {
         _retentionAppliedAt = snapshot;
-        if (!_setup.Retention.IsSet)
+        var retention = _journal.Retention();
+        if (retention == EventRetention.None)
             return;
         _journal
-            .FindDeletableAsync(Key, snapshot, _setup.Retention, _setup.Entities.Time.GetUtcNow())
+            .FindDeletableAsync(Key, snapshot, retention, _setup.Entities.Time.GetUtcNow())
             .PipeTo(Self, Self, upTo => new DeletableEvents(upTo), _ => new DeletableEvents(0));
     }
 

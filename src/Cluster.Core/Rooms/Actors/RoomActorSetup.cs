@@ -4,8 +4,7 @@ namespace ActorCluster.Rooms;
 
 /// <summary>The dependencies that all room actors on a node share.</summary>
 /// <param name="Journal">Reads the rooms' events and tables.</param>
-/// <param name="Retention">How long their history is kept.</param>
-internal sealed record RoomActorSetup(RoomJournal Journal, EventRetention Retention)
+internal sealed record RoomActorSetup(RoomJournal Journal)
 {
     /// <summary>
     /// The dependencies that rooms share with all other entities. The default sends no batches, and replies to each

@@ -20,10 +20,10 @@ internal interface IRoomHost : IEntitySubscriptions
     ImmutableArray<ChatNode> Nodes { get; }
 
     /// <summary>
-    /// Maps room names of the classic engine (the implementation before Akka.NET) to room keys. It covers the names
-    /// that collide with another name after normalization.
+    /// Maps the names of rooms that an upgrade has taken over to their keys. It covers the names that
+    /// collide with another name after normalization.
     /// </summary>
-    IReadOnlyDictionary<string, string> ClassicNames { get; }
+    IReadOnlyDictionary<string, string> RenamedRooms { get; }
 
     /// <summary>
     /// Sends a command to its room, and retries it with the same id until there is a reply. Its effect is durable when
@@ -96,10 +96,4 @@ internal interface IRoomHost : IEntitySubscriptions
     /// Raised when a user's rows were erased. A handler must drop its cached data of that user before it returns.
     /// </summary>
     event Action<string>? UserErased;
-
-    /// <summary>
-    /// Returns the name of a cluster member that does not announce a capability; null if all do. A capability is a
-    /// string by which a node announces that its release supports a feature.
-    /// </summary>
-    string? MemberWithout(string capability) => null;
 }

@@ -39,8 +39,7 @@ internal sealed class BlockCodec : IRoomCodec
             20,
             "Block",
             block => new() { Off = block.IsOff },
-            wire => new(wire.User, wire.Off),
-            "actorcluster:blocks"
+            wire => new(wire.User, wire.Off)
         );
         codecs.Event<BlockedEvent>(
             "room.blocked.v1",

@@ -12,6 +12,12 @@ internal abstract record ChangeCommand(string User, long MessageSeq) : RoomComma
     /// <summary>The message in its current state, as the actor has looked it up; null if there is none.</summary>
     public SaidEvent? Original { get; init; }
 
+    /// <summary>Whether the actor also looks up <see cref="FirstKept"/>.</summary>
+    public virtual bool NeedsFirstKept => false;
+
+    /// <summary>The sequence number of the room's first event that has not expired.</summary>
+    public long FirstKept { get; init; }
+
     public override Rejection? Validate(RoomKind kind) =>
         RoomTraits.Of(kind) is { HasPlainMessages: true } plain
             ? Rejection.Invalid("room", $"Messages of a {plain.Noun} can only be deleted.")

@@ -33,11 +33,6 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
 
     public override RoomEffects Effects => RoomEffects.Create | RoomEffects.Read;
 
-    public override string? Capability =>
-        SharesHistory ? InboxOptions.Capability
-        : Type.Length + Data.Length > 0 ? CustomData.Capability
-        : null;
-
     public override Rejection? Validate(RoomKind kind) =>
         Rejection.ValidateLine(Title, "title")
         ?? Rejection.ValidateLine(Topic, "topic")
@@ -50,7 +45,7 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
         ?? ValidateDataAllowed(kind);
 
     private Rejection? ValidateDataAllowed(RoomKind kind) =>
-        RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Capability is not null
+        RoomTraits.Of(kind) is { HasPlainMessages: true } plain && Type.Length + Data.Length > 0
             ? Rejection.Invalid("data", $"A {plain.Noun} cannot have a type or data; only its messages can.")
             : null;
 }
@@ -61,7 +56,7 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
     /// <inheritdoc cref="JoinCommand.IsAttended" />
     public bool IsAttended { get; init; }
 
-    /// <summary>Whether the user is the room's owner. Rooms of the classic engine have no owner.</summary>
+    /// <summary>Whether the user is the room's owner. Rooms that an upgrade has taken over have no owner.</summary>
     public bool IsOwned { get; init; }
 
     public string Title { get; init; } = "";

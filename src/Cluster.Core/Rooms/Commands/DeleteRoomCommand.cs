@@ -27,13 +27,7 @@ internal sealed class DeleteRoomCodec : IRoomCodec
 {
     public void Register(RoomCodecs codecs)
     {
-        codecs.Command<DeleteRoomCommand>(
-            40,
-            "DeleteRoom",
-            _ => new(),
-            wire => new(wire.User),
-            InboxOptions.Capability
-        );
+        codecs.Command<DeleteRoomCommand>(40, "DeleteRoom", _ => new(), wire => new(wire.User));
         codecs.Event<RoomDeletedEvent>("room.tombstone.v1", _ => new(), wire => new(wire.User));
     }
 }

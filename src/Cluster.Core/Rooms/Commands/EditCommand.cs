@@ -12,11 +12,6 @@ internal sealed record EditCommand(string User, long MessageSeq, string Text) : 
 
     public override uint ContentFingerprint => ComputeFingerprint("edit", Text, Data, MessageSeq);
 
-    public override string? Capability =>
-        User.Length == 0 ? StreamCodec.Capability
-        : Data.Length > 0 ? CustomData.Capability
-        : null;
-
     public override int TextLength => Text.Length + Data.Length;
 
     public override RoomEffects Effects => RoomEffects.Speak;

@@ -37,9 +37,8 @@ internal enum GainedRights
 internal sealed record EraseCommand(string User) : RoomCommand(User)
 {
     /// <summary>
-    /// A node of release 0.2.1 erases a user's content but leaves the rights, which a newer node removes later. In that
-    /// case, this is the sequence number of the room's last event before the content was erased. It is 0 if both are
-    /// removed together.
+    /// If an upgrade removes the rights of a user whose content was erased before, this is the sequence number of the
+    /// room's last event before that erasure. It is 0 if both are removed together.
     /// </summary>
     public long UpTo { get; init; }
 
@@ -79,16 +78,13 @@ internal sealed record ErasedEvent(string User, long UpTo = 0) : RoomEvent(User)
 
 internal sealed class EraseCodec : IRoomCodec
 {
-    public const string Capability = "actorcluster:erased";
-
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<EraseCommand>(
             30,
             "Erase",
             erase => new() { TargetSeq = erase.UpTo, Act = (int)erase.Kept },
-            wire => new(wire.User) { UpTo = wire.TargetSeq, Kept = (GainedRights)wire.Act },
-            Capability
+            wire => new(wire.User) { UpTo = wire.TargetSeq, Kept = (GainedRights)wire.Act }
         );
         codecs.Event<ErasedEvent>(
             "room.erased.v1",

@@ -13,8 +13,6 @@ internal sealed record FilteredCommand(string User) : RoomCommand(User)
 
 internal sealed class FilteredCodec : IRoomCodec
 {
-    public const string Capability = "actorcluster:filters";
-
     public void Register(RoomCodecs codecs) =>
-        codecs.Command<FilteredCommand>(12, "Filtered", _ => new(), wire => new(wire.User), Capability);
+        codecs.Command<FilteredCommand>(12, "Filtered", _ => new(), wire => new(wire.User));
 }

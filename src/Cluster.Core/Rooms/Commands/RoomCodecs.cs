@@ -31,33 +31,15 @@ internal sealed class RoomCodecs
 
     public IEnumerable<string> EventManifests => _eventsByManifest.Keys;
 
-    /// <summary>
-    /// The capabilities that this node announces to the other members. Each is a string which tells them that this node
-    /// knows the commands that were registered with it.
-    /// </summary>
-    public IEnumerable<string> Capabilities =>
-        _commands.Values.Select(codec => codec.Capability).OfType<string>().Distinct();
-
     /// <summary>Registers a command.</summary>
     /// <param name="kind">The command's number on the wire.</param>
     /// <param name="name">The command's name in traces and metrics.</param>
     /// <param name="write">Writes the command's own fields.</param>
     /// <param name="read">Reads the command.</param>
-    /// <param name="capability">
-    /// The capability for a command that an earlier release does not know; otherwise null. The command is rejected
-    /// until all members announce this capability, because it stores an event that an older node cannot read, so that
-    /// node could not load the room.
-    /// </param>
-    public void Command<T>(
-        int kind,
-        string name,
-        Func<T, Wire.RoomCall> write,
-        Func<Wire.RoomCall, T> read,
-        string? capability = null
-    )
+    public void Command<T>(int kind, string name, Func<T, Wire.RoomCall> write, Func<Wire.RoomCall, T> read)
         where T : RoomCommand
     {
-        var codec = new CommandCodec(kind, name, capability, command => write((T)command), read);
+        var codec = new CommandCodec(kind, name, command => write((T)command), read);
         _commands.Add(typeof(T), codec);
         _commandsByKind.Add(kind, codec);
     }
@@ -104,7 +86,6 @@ internal sealed class RoomCodecs
     internal sealed record CommandCodec(
         int Kind,
         string Name,
-        string? Capability,
         Func<RoomCommand, Wire.RoomCall> Write,
         Func<Wire.RoomCall, RoomCommand> Read
     );

@@ -18,6 +18,9 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
     /// <summary>Whether a reply is also shown in the room by clients that keep threads apart.</summary>
     public bool IsInRoom { get; init; }
 
+    /// <summary>Whether <see cref="Reply"/> names an event that is no message. The room's actor looks it up.</summary>
+    public bool RepliesToOtherEvent { get; init; }
+
     /// <summary>The ids of the attached files, without duplicates.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
@@ -43,7 +46,7 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
 
     public bool IsSystem => User.Length == 0;
 
-    /// <summary>It omits <see cref="Answers"/>, so that a retry through a node of 0.3.0 is recognized.</summary>
+    /// <summary>It omits <see cref="Answers"/>, as the stored fingerprints do.</summary>
     public override uint ContentFingerprint =>
         ComputeFingerprint(
             IsStreamed ? "stream" : "say",
@@ -51,11 +54,6 @@ internal sealed record SayCommand(string User, string Text) : RoomCommand(User)
             HasData ? $"{string.Concat(Files)}\n{Type}\n{Data}" : string.Concat(Files),
             Reply
         );
-
-    public override string? Capability =>
-        IsStreamed ? StreamCodec.Capability
-        : HasData || IsSystem ? CustomData.Capability
-        : null;
 
     public override int TextLength =>
         Text.Length

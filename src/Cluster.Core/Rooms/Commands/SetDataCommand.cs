@@ -34,8 +34,7 @@ internal sealed class SetDataCodec : IRoomCodec
             11,
             "SetData",
             set => new() { Type = set.Type, Data = set.Data },
-            wire => new(wire.User, wire.Type, wire.Data),
-            CustomData.Capability
+            wire => new(wire.User, wire.Type, wire.Data)
         );
         codecs.Event<DataSetEvent>(
             "room.data.v1",

@@ -80,7 +80,7 @@ internal sealed class MentionTables(StoreAddress store)
             yield break;
         yield return new(
             $"""
-            INSERT INTO {Mentions}
+            INSERT INTO {Mentions}(position, user_name, room, seq, written_at, author)
             SELECT CAST(value->>0 AS BIGINT), value->>1, value->>2,
                 CAST(value->>3 AS BIGINT), CAST(value->>4 AS BIGINT), value->>5
             FROM {store.Sql.JsonElements("rows")}

@@ -9,8 +9,7 @@ namespace ActorCluster.Rooms;
 /// only waste work.
 /// </summary>
 /// <remarks>
-/// It reads messages after they are committed. So posting a message never waits for its mentions, and messages that
-/// nodes of older releases write are covered too.
+/// It reads messages after they are committed. So posting a message never waits for its mentions.
 /// </remarks>
 /// <param name="journal">The journal to read.</param>
 /// <param name="write">Commits statements, together with the events of rooms.</param>

@@ -2,8 +2,8 @@ namespace ActorCluster.Rooms;
 
 /// <summary>The state of a chat room other than its members, as snapshots store it.</summary>
 /// <param name="IsOwned">
-/// Whether the room uses the owner role. Direct conversations do not, and rooms that were taken over from the classic
-/// engine (the implementation before Akka.NET) start without it.
+/// Whether the room uses the owner role. Direct conversations do not, and rooms that an upgrade has taken over
+/// start without it.
 /// </param>
 /// <param name="IsClosed">Whether the room is closed to messages and joins.</param>
 /// <param name="Banned">The banned users, in ordinal order.</param>

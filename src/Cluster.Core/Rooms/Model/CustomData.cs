@@ -9,13 +9,6 @@ namespace ActorCluster.Rooms;
 /// </summary>
 internal static class CustomData
 {
-    /// <summary>
-    /// The capability, a string by which a node announces that it supports these fields. A type or data is accepted
-    /// only once all cluster members announce it, because an older node would drop the fields when it forwards or
-    /// rewrites a message.
-    /// </summary>
-    public const string Capability = "actorcluster:data";
-
     /// <summary>The maximum size of a value's compact JSON, in UTF-8.</summary>
     public const int BytesMax = 8 * 1024;
 

@@ -1,3 +1,6 @@
+using System.Globalization;
+using ActorCluster.Common;
+
 namespace ActorCluster.Rooms;
 
 /// <summary>How much of a room's history is kept.</summary>
@@ -12,17 +15,36 @@ internal sealed record EventRetention(TimeSpan Age, long Rows)
     /// </summary>
     public static readonly TimeSpan AgeMin = TimeSpan.FromDays(1);
 
-    /// <summary>Whether any limit is set.</summary>
-    public bool IsSet => Age > TimeSpan.Zero || Rows > 0;
+    /// <summary>Keeps everything.</summary>
+    public static readonly EventRetention None = new(TimeSpan.Zero, 0);
 
-    /// <summary>Returns what all of these keep; null if there are none.</summary>
-    public static EventRetention? StrictestOf(IReadOnlyList<EventRetention> all) =>
+    private const string CapabilityPrefix = "actorcluster:retention=";
+
+    /// <summary>Returns the retention that a node has announced among its roles; null for none.</summary>
+    public static EventRetention? AnnouncedIn(string roles) =>
+        CommaList
+            .Split(roles)
+            .FirstOrDefault(role => role.StartsWith(CapabilityPrefix, StringComparison.Ordinal))
+            ?[CapabilityPrefix.Length..].Split('/')
+            is [var seconds, var rows]
+            ? new(
+                TimeSpan.FromSeconds(long.Parse(seconds, CultureInfo.InvariantCulture)),
+                long.Parse(rows, CultureInfo.InvariantCulture)
+            )
+            : null;
+
+    /// <summary>Returns the retention that keeps whatever one of these keeps; null if there are none.</summary>
+    public static EventRetention? LongestOf(IReadOnlyList<EventRetention> all) =>
         all.Count == 0
             ? null
             : new(
-                all.Select(one => one.Age).Where(age => age > TimeSpan.Zero).DefaultIfEmpty().Min(),
-                all.Select(one => one.Rows).Where(rows => rows > 0).DefaultIfEmpty().Min()
+                all.Any(one => one.Age == TimeSpan.Zero) ? TimeSpan.Zero : all.Max(one => one.Age),
+                all.Any(one => one.Rows == 0) ? 0 : all.Max(one => one.Rows)
             );
+
+    /// <summary>Returns the capability by which a node announces this retention.</summary>
+    public string ToCapability() =>
+        string.Create(CultureInfo.InvariantCulture, $"{CapabilityPrefix}{(long)Age.TotalSeconds}/{Rows}");
 
     /// <summary>Returns whether an event may be deleted.</summary>
     /// <param name="seq">The event's sequence number.</param>

@@ -37,15 +37,11 @@ internal abstract record RoomCommand(string User)
     /// </summary>
     public long SeenAt { get; init; }
 
+    /// <summary>Like <see cref="ContentFingerprint"/>, for an id that does not belong to one user.</summary>
+    public uint FingerprintWithUser => ComputeFingerprint("user", User, number: ContentFingerprint);
+
     /// <summary>The fingerprint that the room stores for the command.</summary>
     public uint Fingerprint => FingerprintAsSent == 0 ? ContentFingerprint : FingerprintAsSent;
-
-    /// <summary>
-    /// The capability that the command needs because of the fields that it uses; null for none. A capability is a
-    /// string by which a node announces that its release supports a feature. All cluster members must announce it
-    /// before the command is accepted.
-    /// </summary>
-    public virtual string? Capability => null;
 
     /// <summary>
     /// The total length of the command's texts except the user's id, in UTF-16 code units. It bounds the command's size

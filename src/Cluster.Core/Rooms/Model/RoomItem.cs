@@ -17,8 +17,8 @@ internal sealed record RoomItem(long Seq, RoomEvent Event, long AtUnixMs) : Enti
     public byte[]? Encoded { get; set; }
 
     /// <summary>
-    /// The number of members after the event. Rows that were taken over from the classic engine (the implementation
-    /// before Akka.NET) do not record it, so it is null for them until a <see cref="RoomWindow"/> has computed it.
+    /// The number of members after the event. Rows that an upgrade has taken over
+    /// do not record it, so it is null for them until a <see cref="RoomWindow"/> has computed it.
     /// </summary>
     public int? MembersAfter { get; set; }
 }

@@ -114,6 +114,9 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             _ when IsForEarlierRoom(command) => RoomRefusal.NotInRoom,
             _ => _room.Decide(command, nowUnixMs),
         };
+        // This comes last, so that only a user who may write learns what a room holds.
+        if (decision.Refusal == RoomRefusal.None && RepliesToNothing(command))
+            decision = RoomRefusal.NoSuchMessage;
         var earlier = _eventless?.Find(id, command) ?? (callNumber is { } known ? _byCall?.Find(id, known) : null);
         // The reply to a join opens a stream, so it must describe the current membership.
         if (earlier is not null && (command is not JoinCommand || decision.Event is not null))
@@ -144,6 +147,10 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
             return reply;
         }
     }
+
+    /// <summary>A thread goes on although its first message was deleted or has expired.</summary>
+    private bool RepliesToNothing(RoomCommand command) =>
+        command is SayCommand say && (say.RepliesToOtherEvent || Math.Max(say.Reply, say.Answers) > Head);
 
     private bool IsForEarlierRoom(RoomCommand command)
     {
@@ -190,15 +197,20 @@ internal sealed class RoomMemory(IRoomRules rules) : IEntityMemory
     /// fingerprints.
     /// </summary>
     /// <remarks>
-    /// The stored fingerprint is missing if the message was edited or deleted since, or if the classic engine (the
-    /// implementation before Akka.NET) executed the command. A command with an idempotency key then does not count as a
+    /// The stored fingerprint is missing if the message was edited or deleted since, or if an upgrade has taken the
+    /// event over. A command with an idempotency key then does not count as a
     /// retry, because its caller may have reused the key. A connection never reuses a command number, so its message
     /// counts as a retry, and so does its join or leave if the effect still holds.
     /// </remarks>
     private bool IsRetry(RoomCommand command, ExecutedCommand executed)
     {
+        // A stored event of the application's own call may have a fingerprint without the user.
         if (executed.Fingerprint != 0)
-            return executed.Fingerprint == command.Fingerprint;
+            return executed.Fingerprint == command.Fingerprint
+                || (
+                    executed.Fingerprint == command.ContentFingerprint
+                    && command.FingerprintAsSent == command.FingerprintWithUser
+                );
         if (command.HasIdempotencyKey)
             return false;
         return command switch

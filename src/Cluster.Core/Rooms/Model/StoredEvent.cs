@@ -8,7 +8,7 @@ namespace ActorCluster.Rooms;
 /// <param name="Command">
 /// The id of the command that caused the event, by which a retry is recognized; the default value for none.
 /// </param>
-/// <param name="Members">The number of members after the event; null in rows of the classic engine.</param>
+/// <param name="Members">The number of members after the event; null in rows that an upgrade has taken over.</param>
 internal sealed record StoredEvent(RoomEvent Event, long AtUnixMs, CommandId Command, int? Members) : JournalEvent
 {
     /// <summary>

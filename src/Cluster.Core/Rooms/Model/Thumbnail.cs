@@ -9,9 +9,6 @@ namespace ActorCluster.Rooms;
 /// <param name="Height">Its height.</param>
 internal sealed record Thumbnail(string Id, int Width, int Height)
 {
-    /// <summary>An older node ignores thumbnails, which would then count as their user's unsent files.</summary>
-    public const string Capability = "actorcluster:thumbnails";
-
     public const int BytesMax = 256 * 1024;
 
     /// <summary>

@@ -8,8 +8,8 @@ namespace ActorCluster.Rooms;
 /// Converts the messages between nodes and entities to and from those of <c>rooms.proto</c>. They are never stored.
 /// </summary>
 /// <remarks>
-/// This class serves all entities, not only rooms. It is in the layer of rooms because the format, which released nodes
-/// use, has fields for rooms in the messages that all entities share.
+/// This class serves all entities, not only rooms. It is in the layer of rooms because the stable format
+/// has fields for rooms in the messages that all entities share.
 /// </remarks>
 internal static class LinkWire
 {

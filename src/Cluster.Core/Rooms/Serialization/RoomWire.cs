@@ -19,7 +19,7 @@ internal static class RoomWire
 
     /// <summary>
     /// The manifest of a conference's state. That state is written without a manifest, to the field <c>conference</c>
-    /// of a snapshot or reply, because earlier releases read it there.
+    /// of a snapshot or reply, because stored snapshots have it there.
     /// </summary>
     public const string UnnamedState = "";
 

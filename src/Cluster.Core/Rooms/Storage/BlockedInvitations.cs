@@ -17,7 +17,7 @@ namespace ActorCluster.Rooms;
 internal sealed class BlockedInvitations
 {
     /// <summary>
-    /// Release 0.2.1 did not store the sequence number of an invitation's event in the member's row. For such a row,
+    /// A member's row may lack the sequence number of its invitation's event. For such a row,
     /// this many of the room's newest events are searched for the invitation.
     /// </summary>
     private const int SearchedMax = 5_000;

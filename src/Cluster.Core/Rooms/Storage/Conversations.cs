@@ -33,6 +33,18 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
             row => row.GetString(0)
         );
 
+    /// <summary>Returns the users who have blocked a user.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<string>> BlockersOfAsync(string user) =>
+        reader.ReadAsync(
+            new StoreStatement($"SELECT user_name FROM {_blocks} WHERE blocked = @user", ("user", user))
+            {
+                IsLookup = true,
+                ForcesIndex = true,
+            },
+            row => row.GetString(0)
+        );
+
     /// <summary>
     /// Returns the SQL condition that <c>@user</c> has blocked the other user of the conversation whose persistence id
     /// is the expression <paramref name="id"/>.
@@ -93,7 +105,7 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
     public StoreStatement Hide(string room, string user, long upTo) =>
         new(
             $"""
-            INSERT INTO {_hidden} AS h VALUES(@user, @room, @upTo)
+            INSERT INTO {_hidden} AS h(user_name, room, up_to) VALUES(@user, @room, @upTo)
             ON CONFLICT (user_name, room) DO UPDATE SET up_to = excluded.up_to WHERE h.up_to < excluded.up_to
             """,
             ("user", user),

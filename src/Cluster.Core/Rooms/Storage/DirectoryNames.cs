@@ -66,7 +66,7 @@ internal sealed class DirectoryNames(StoreAddress store, StoreReader reader)
         if (changed.Count == 0)
             return [];
         var insert = $"""
-            INSERT INTO {_table}
+            INSERT INTO {_table}(user_name, name, shown_at)
             SELECT value->>0, value->>1, {store.Sql.NowMs} FROM {store.Sql.JsonElements("rows")} WHERE TRUE
             ON CONFLICT (user_name, name) DO UPDATE SET shown_at = excluded.shown_at
             """;

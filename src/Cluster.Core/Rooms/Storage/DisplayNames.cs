@@ -38,7 +38,11 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
 
     /// <summary>Returns the statement that gives a user a name, unless they have one.</summary>
     public StoreStatement Add(string user, string name) =>
-        new($"INSERT INTO {_table} VALUES(@user, @name) ON CONFLICT DO NOTHING", ("user", user), ("name", name));
+        new(
+            $"INSERT INTO {_table}(user_name, display_name) VALUES(@user, @name) ON CONFLICT DO NOTHING",
+            ("user", user),
+            ("name", name)
+        );
 
     public StoreStatement Set(string user, string name) =>
         new(

@@ -42,7 +42,7 @@ internal sealed class DraftTable(StoreAddress store, StoreReader reader)
         (roomEvent, message) switch
         {
             (SaidEvent { Stream: StreamState.Open } opened, _) => new(
-                $"INSERT INTO {_table} VALUES(@room, @seq, @user, 0, @content)",
+                $"INSERT INTO {_table}(room, seq, user_name, version, content) VALUES(@room, @seq, @user, 0, @content)",
                 ("room", RoomJournal.IdOf(room)),
                 ("seq", seq),
                 ("user", opened.User),

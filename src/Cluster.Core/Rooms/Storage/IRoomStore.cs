@@ -103,6 +103,15 @@ internal interface IRoomStore
     /// <param name="onLeftOut">Called for each user whose name is not stored, because they are in no room.</param>
     Task<bool> SetDirectoryNamesAsync(IReadOnlyDictionary<string, string> names, Action<string> onLeftOut);
 
+    /// <summary>Returns a user's encrypted claims; an empty list if none are stored.</summary>
+    Task<IReadOnlyList<string>?> ClaimsAsync(string user);
+
+    /// <summary>Replaces a user's encrypted claims.</summary>
+    Task<bool> SetClaimsAsync(string user, string data);
+
+    /// <summary>Returns the users who have blocked a user.</summary>
+    Task<IReadOnlyList<string>?> BlockersOfAsync(string user);
+
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);
 

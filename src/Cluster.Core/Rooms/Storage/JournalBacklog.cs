@@ -24,9 +24,8 @@ internal sealed record UnprocessedEvents(long Position, long Newest, List<EventS
 /// <summary>Lets a query read the events that a background task has not processed yet. Thread-safe.</summary>
 /// <remarks>
 /// A long backlog, as after an upgrade, is read in slices, the newest events first, until <see cref="TimeLimit"/> has
-/// passed. The first slice is always read. It is the range that earlier releases searched for each list, so an upgrade
-/// makes no count less exact. Of the further slices, only one runs at a time across all queries, so that many users at
-/// once do not overload the database.
+/// passed. The first slice is always read. Of the further slices, only one runs at a time across all queries, so that
+/// many users at once do not overload the database.
 /// </remarks>
 internal sealed class JournalBacklog(StoreAddress store, StoreReader reader, TimeProvider time)
 {

@@ -31,7 +31,7 @@ internal sealed class JournalProgress(StoreAddress store, string name)
                 CREATE TABLE IF NOT EXISTS {Table}(
                     one INTEGER PRIMARY KEY CHECK (one = 1), position BIGINT NOT NULL, token BIGINT NOT NULL)
                 """,
-            $"INSERT INTO {Table} VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
+            $"INSERT INTO {Table}(one, position, token) VALUES(1, 0, 0) ON CONFLICT DO NOTHING",
         ];
 
     /// <summary>The SQL expression for the position.</summary>

@@ -39,7 +39,7 @@ internal sealed class NotifyChoices(StoreAddress store, StoreReader reader)
         // The update that changes nothing locks the row, so that the commands of several nodes take turns.
         yield return new(
             $"""
-            INSERT INTO {store.Table(Name)} AS c
+            INSERT INTO {store.Table(Name)} AS c(room, user_name, level, muted_until)
             SELECT room, user_name, 0, 0 FROM {store.Table(RoomSchema.Members)}
             WHERE room = @room AND user_name = @user
             ON CONFLICT (room, user_name) DO UPDATE SET level = c.level
@@ -54,6 +54,22 @@ internal sealed class NotifyChoices(StoreAddress store, StoreReader reader)
                 yield return statement;
         }
     }
+
+    /// <summary>Returns those of some users who want no notices from a room, or had muted it at a time.</summary>
+    public Task<List<string>> SilentAsync(string room, IEnumerable<string> users, DateTimeOffset at) =>
+        reader.ReadAsync(
+            new(
+                $"""
+                SELECT user_name FROM {store.Table(Name)}
+                WHERE room = @room AND {store.Sql.Among("user_name", "users")}
+                    AND (level = {(int)NotifyLevel.None} OR muted_until > @at)
+                """,
+                ("room", RoomJournal.IdOf(room)),
+                ("users", store.Sql.List(users)),
+                ("at", at.ToUnixTimeMilliseconds())
+            ),
+            row => row.GetString(0)
+        );
 
     /// <summary>Returns the members who have not read a message and want to be notified of it.</summary>
     /// <param name="room">The room's key.</param>

@@ -45,7 +45,8 @@ internal static class NotifyCommands
         [
             $"{update} AND NOT EXISTS (SELECT 1 {ofField} AND client = @client AND number >= @number)",
             $"""
-                INSERT INTO {table} AS c VALUES(@room, @user, @field, @client, @number, {store.Sql.NowMs})
+                INSERT INTO {table} AS c(room, user_name, field, client, number, at)
+                VALUES(@room, @user, @field, @client, @number, {store.Sql.NowMs})
                 ON CONFLICT (room, user_name, field, client) DO UPDATE
                 SET number = {store.Sql.Greatest}(c.number, @number), at = excluded.at
                 """,

@@ -151,7 +151,7 @@ internal sealed class RoomCatalog(StoreAddress store, StoreReader reader)
             : rooms;
     }
 
-    /// <summary>Counts the members of rooms whose newest event is of the former engine, or is damaged.</summary>
+    /// <summary>Counts the members of rooms whose newest event lacks their number, or is damaged.</summary>
     private async Task<List<RoomInfo>> CountMembersAsync(List<RoomInfo> rooms)
     {
         var ids = rooms.Where(room => room.Members == NotRecorded).Select(room => RoomJournal.IdOf(room.Room));

@@ -14,10 +14,9 @@ namespace ActorCluster.Rooms;
 /// began to recover from an older snapshot finish reading them.
 /// </remarks>
 /// <param name="journal">Performs the writes, in commits that are shared with the rooms.</param>
-/// <param name="age">The maximum age of the events that are kept.</param>
 /// <param name="snapshotAgeMin">How old a snapshot must be before its events are deleted.</param>
 /// <param name="time">The node's clock. The database's clock is used if it is earlier.</param>
-internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan snapshotAgeMin, TimeProvider time)
+internal sealed class RoomExpiry(JournalStore journal, TimeSpan snapshotAgeMin, TimeProvider time)
 {
     private const int RoomsAtOnce = 2;
     private const int RowsPerCommit = 500;
@@ -27,12 +26,13 @@ internal sealed class RoomExpiry(JournalStore journal, TimeSpan age, TimeSpan sn
     private readonly SnapshotRows _snapshots = new(journal.Address);
 
     /// <summary>Makes one pass over all rooms.</summary>
+    /// <param name="age">The maximum age of the events that are kept.</param>
     /// <param name="rulesOf">
     /// Creates a room's rules in their initial state. It returns null if this node does not host that kind of room.
     /// </param>
     /// <param name="stop">Cancels the pass.</param>
     /// <exception cref="System.Data.Common.DbException">The database is unavailable.</exception>
-    public async Task<ExpiryPass> PassAsync(Func<string, IRoomRules?> rulesOf, CancellationToken stop)
+    public async Task<ExpiryPass> PassAsync(TimeSpan age, Func<string, IRoomRules?> rulesOf, CancellationToken stop)
     {
         var oldestKeptTicks =
             Math.Min(time.GetUtcNow().UtcTicks, await _rows.NowAsync().ConfigureAwait(false)) - age.Ticks;

@@ -28,23 +28,22 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     private readonly MessagePages _messages;
 
     /// <param name="store">The database.</param>
-    /// <param name="age">No read returns events older than this; zero for any age.</param>
+    /// <param name="retention">See <see cref="Retention"/>; null to keep everything.</param>
     /// <param name="clock">The clock for the age; the system's by default.</param>
     /// <param name="replyNotices">See <see cref="ChatRooms.InboxOptions.ReplyNotices"/>.</param>
     /// <param name="blocksHide">See <see cref="ChatRooms.InboxOptions.BlocksHide"/>.</param>
-    /// <param name="previewsSkipDeleted">See <see cref="VisiblePreviews"/>.</param>
     public RoomJournal(
         StoreAddress store,
-        TimeSpan age = default,
+        Func<EventRetention>? retention = null,
         TimeProvider? clock = null,
         bool replyNotices = false,
-        bool blocksHide = false,
-        bool previewsSkipDeleted = false
+        bool blocksHide = false
     )
         : base(store)
     {
         clock ??= TimeProvider.System;
-        OldestTicks = () => age > TimeSpan.Zero ? (clock.GetUtcNow() - age).UtcTicks : 0;
+        Retention = retention ?? (static () => EventRetention.None);
+        OldestTicks = () => Retention().Age is { Ticks: > 0 } age ? (clock.GetUtcNow() - age).UtcTicks : 0;
         Rows = new RoomRows(store);
         Lists = new OwnRooms(store, Reader, OldestTicks);
         Files = new RoomFiles(store, OldestTicks);
@@ -56,7 +55,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
         Mentions = new UserMentions(store, Backlog, OldestTicks, clock, replyNotices ? Threads : null);
         _messages = new MessagePages(store, Reader, OldestTicks);
         var hidden = blocksHide ? new BlockedAuthors(store, Reader, Conversations) : null;
-        Previews = blocksHide || previewsSkipDeleted ? new(_messages, hidden, previewsSkipDeleted) : null;
+        Previews = new(_messages, hidden);
         Unread = new UnreadCounts(store, Reader, Backlog, Mentions, hidden);
         Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
@@ -82,6 +81,9 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             ORDER BY sequence_number LIMIT @limit
             """;
     }
+
+    /// <summary>Returns the retention in effect. No read returns events that exceed its age.</summary>
+    public Func<EventRetention> Retention { get; }
 
     /// <summary>
     /// Returns the time, in ticks, before which events have expired and are not read; 0 if events never expire.
@@ -109,8 +111,7 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
 
     public UnreadCounts Unread { get; }
 
-    /// <summary>Null if any message can be a room's last one.</summary>
-    public VisiblePreviews? Previews { get; }
+    public VisiblePreviews Previews { get; }
 
     public UserMentions Mentions { get; }
 

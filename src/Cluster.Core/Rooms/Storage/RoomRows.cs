@@ -49,7 +49,11 @@ internal sealed class RoomRows
             INSERT INTO {store.Table(RoomSchema.Data)}(room, type, data) VALUES(@room, @type, @data)
             ON CONFLICT (room) DO UPDATE SET type = excluded.type, data = excluded.data
             """;
-        _block = $"INSERT INTO {store.Table(RoomSchema.Blocks)} VALUES(@user, @other) ON CONFLICT DO NOTHING";
+        _block = $"""
+            INSERT INTO {store.Table(RoomSchema.Blocks)}(user_name, blocked)
+            VALUES(@user, @other)
+            ON CONFLICT DO NOTHING
+            """;
         _unblock = $"DELETE FROM {store.Table(RoomSchema.Blocks)} WHERE user_name = @user AND blocked = @other";
         _unhide = $"DELETE FROM {store.Table(RoomSchema.Hidden)} WHERE user_name = @user AND room = @room";
         _rewrite = $"UPDATE {journal} SET message = @message WHERE persistence_id = @room AND sequence_number = @seq";

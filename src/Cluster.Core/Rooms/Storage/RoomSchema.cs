@@ -70,6 +70,10 @@ internal static class RoomSchema
                 """,
         ];
 
+    /// <summary>The fourth migration: an index that finds who has blocked a user.</summary>
+    public static IReadOnlyList<string> ForBlockers(StoreAddress store) =>
+        [$"CREATE INDEX IF NOT EXISTS {Blocks}_blocked ON {store.Table(Blocks)}(blocked)"];
+
     /// <summary>The first migration: members and titles. It creates only the tables that are missing.</summary>
     public static IReadOnlyList<string> Statements(StoreAddress store) =>
         [

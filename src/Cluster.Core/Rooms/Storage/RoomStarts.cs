@@ -35,7 +35,11 @@ internal sealed class RoomStarts(StoreAddress store, StoreReader reader)
     /// <summary>Returns the statement for the commit that creates a room with shared history.</summary>
     public StoreStatement Share(string room, long seq) =>
         new(
-            $"INSERT INTO {_table} VALUES(@room, @seq, 0, 0) ON CONFLICT (room) DO UPDATE SET reads_from = @seq",
+            $"""
+            INSERT INTO {_table}(room, reads_from, deleted_seq, deleted_at)
+            VALUES(@room, @seq, 0, 0)
+            ON CONFLICT (room) DO UPDATE SET reads_from = @seq
+            """,
             ("room", RoomJournal.IdOf(room)),
             ("seq", seq)
         );
@@ -56,7 +60,7 @@ internal sealed class RoomStarts(StoreAddress store, StoreReader reader)
             NotifyCommands.Name,
         ];
         var record = $"""
-            INSERT INTO {_table} VALUES(@room, @from, @seq, @now)
+            INSERT INTO {_table}(room, reads_from, deleted_seq, deleted_at) VALUES(@room, @from, @seq, @now)
             ON CONFLICT (room) DO UPDATE SET reads_from = @from, deleted_seq = @seq, deleted_at = @now
             """;
         var readsFrom = RoomKey.KindOf(room) == RoomKind.Public ? seq + 1 : 0;

@@ -45,8 +45,6 @@ internal sealed record EndStreamCommand(string User, long MessageSeq, StreamStat
 
 internal sealed class StreamCodec : IRoomCodec
 {
-    public const string Capability = "actorcluster:streams";
-
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<AppendCommand>(
@@ -65,8 +63,7 @@ internal sealed class StreamCodec : IRoomCodec
                 new(wire.User, wire.TargetSeq, new Piece(wire.Version, wire.Keep, wire.Text))
                 {
                     WaitsUntilStored = wire.Stored,
-                },
-            Capability
+                }
         );
         codecs.Command<EndStreamCommand>(
             14,
@@ -78,8 +75,7 @@ internal sealed class StreamCodec : IRoomCodec
                     Stream = (int)end.How,
                     Version = end.Version,
                 },
-            wire => new(wire.User, wire.TargetSeq, (StreamState)wire.Stream) { Version = wire.Version },
-            Capability
+            wire => new(wire.User, wire.TargetSeq, (StreamState)wire.Stream) { Version = wire.Version }
         );
     }
 }

@@ -79,8 +79,7 @@ internal sealed class RoomWindow : EventWindow<RoomItem>
 
     protected override void OnAppended(RoomItem item)
     {
-        // Rows that were taken over from the classic engine (the implementation before Akka.NET) do not record the
-        // number of members.
+        // Rows that an upgrade has taken over do not record the number of members.
         Members = item.MembersAfter ?? Members + MemberCountDelta(item);
         item.MembersAfter = Members;
         ApplyChange(item);

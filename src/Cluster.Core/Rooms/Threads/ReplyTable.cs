@@ -47,7 +47,7 @@ internal sealed class ReplyTable(StoreAddress store)
         var isRoot = "j.persistence_id = value->>0 AND j.sequence_number = CAST(value->>1 AS BIGINT)";
         yield return new(
             $"""
-            INSERT INTO {Replies}
+            INSERT INTO {Replies}(root, position)
             SELECT j.ordering, CAST(value->>2 AS BIGINT)
             FROM {store.Sql.JsonElements("rows")} {store.Sql.LookUp(_journal, "j", isRoot)}
             WHERE {Progress.HasAdvanced}

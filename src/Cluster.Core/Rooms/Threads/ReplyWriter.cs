@@ -4,7 +4,7 @@ using ActorCluster.Storage;
 namespace ActorCluster.Rooms;
 
 /// <summary>
-/// Tails the journal and fills the <see cref="ReplyTable"/>, also with the replies that earlier releases have stored.
+/// Tails the journal and fills the <see cref="ReplyTable"/>.
 /// Calls must not overlap. Two writers on one database are safe, and only waste work.
 /// </summary>
 /// <param name="store">The database.</param>

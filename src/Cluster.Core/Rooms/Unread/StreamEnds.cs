@@ -48,7 +48,7 @@ internal sealed class StreamEnds(StoreAddress store)
         [
             new(trim, id),
             new(
-                $"INSERT INTO {_table} VALUES(@room, @ended, @seq) ON CONFLICT DO NOTHING",
+                $"INSERT INTO {_table}(room, ended, seq) VALUES(@room, @ended, @seq) ON CONFLICT DO NOTHING",
                 id,
                 ("ended", ended),
                 ("seq", seq)

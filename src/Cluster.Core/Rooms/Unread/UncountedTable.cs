@@ -124,7 +124,7 @@ internal sealed class UncountedTable(StoreAddress store)
     private StoreStatement Insert(List<JsonArray> rows, string condition, params (string, object)[] values) =>
         new(
             $"""
-            INSERT INTO {Table}
+            INSERT INTO {Table}(user_name, room, block, bits)
             SELECT * FROM (
                 SELECT value->>0 AS user_name, value->>1 AS room,
                     CAST(value->>2 AS BIGINT) AS block, CAST(value->>3 AS BIGINT) AS bits

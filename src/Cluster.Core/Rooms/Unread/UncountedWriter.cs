@@ -8,8 +8,7 @@ namespace ActorCluster.Rooms;
 /// are safe, and only waste work.
 /// </summary>
 /// <remarks>
-/// It reads committed messages, so it also covers those that nodes of older releases write. It does not share the
-/// journal position of the mentions, because a node of 0.3.0 may be the one that resolves those.
+/// It reads committed messages, and keeps a journal position of its own.
 /// </remarks>
 /// <param name="store">The database.</param>
 /// <param name="write">Commits statements, together with the events of rooms.</param>

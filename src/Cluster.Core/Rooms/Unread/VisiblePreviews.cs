@@ -2,11 +2,8 @@ using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Rooms;
 
-/// <summary>
-/// Keeps the messages of blocked users out of a list's last messages, and with <see cref="InboxOptions.Reports"/> the
-/// deleted ones, of which a removal leaves one in many rooms. Thread-safe.
-/// </summary>
-internal sealed class VisiblePreviews(MessagePages messages, BlockedAuthors? hidden, bool skipsDeleted)
+/// <summary>Keeps deleted messages, and those of blocked users, out of a list's last messages. Thread-safe.</summary>
+internal sealed class VisiblePreviews(MessagePages messages, BlockedAuthors? hidden)
 {
     /// <summary>How many messages before a hidden one are searched, at the first and the second try.</summary>
     private static readonly int[] s_lookBacks = [20, 1_000];
@@ -40,7 +37,7 @@ internal sealed class VisiblePreviews(MessagePages messages, BlockedAuthors? hid
         return result;
 
         bool IsVisible(string room, RoomItem item) =>
-            !(skipsDeleted && item.Event is SaidEvent { IsDeleted: true })
+            item.Event is not SaidEvent { IsDeleted: true }
             && !(BlockedAuthors.HideIn(room) && blocked.Contains(item.Event.User));
     }
 }

@@ -29,11 +29,7 @@ internal sealed class SilenceWatch
     /// </summary>
     public bool ChecksItsLink { get; private set; }
 
-    /// <summary>Notes a command. Browsers of 0.4.0 and older check their link by asking for their own presence.</summary>
-    public void Observe(ClientFrame.Command command, string user) =>
-        ChecksItsLink |=
-            command.Name == CommandNames.Ping
-            || (command is { Name: CommandNames.Presence, Users: [var only] } && only == user);
+    public void Observe(ClientFrame.Command command) => ChecksItsLink |= command.Name == CommandNames.Ping;
 
     public SilenceStep Tick(bool hasReceived)
     {

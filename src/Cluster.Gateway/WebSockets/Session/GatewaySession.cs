@@ -44,6 +44,7 @@ internal sealed class GatewaySession
         SignIn = new SessionSignIn(this, credentials);
         Subscriptions = new SessionSubscriptions(this);
         Notifications = new SessionNotifications(this);
+        Presence = new SessionPresence(this);
         RoomList = new SessionRoomList(this);
         Commands = new SessionCommands(this);
     }
@@ -87,6 +88,8 @@ internal sealed class GatewaySession
     public SessionSubscriptions Subscriptions { get; }
 
     public SessionNotifications Notifications { get; }
+
+    public SessionPresence Presence { get; }
 
     public SessionRoomList RoomList { get; }
 
@@ -208,6 +211,7 @@ internal sealed class GatewaySession
         if (Writer.IsClosing)
             return;
         SignIn.Tick(now, spreadMs);
+        Presence.Tick();
         if (!Writer.IsTooSlow(now))
             return;
         Log.TooSlow(User);
@@ -262,8 +266,7 @@ internal sealed class GatewaySession
         Buffers.Release();
         Subscriptions.CloseAll();
 
-        // Watching an empty list ends the presence subscriptions.
-        Gateway.Host.Presence.Watch(Notifications, []);
+        Presence.Close();
         Gateway.Unregister(this, SignIn.Client);
     }
 }

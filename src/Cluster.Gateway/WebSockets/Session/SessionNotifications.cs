@@ -1,12 +1,11 @@
 using ActorCluster.Commands;
-using ActorCluster.Presence;
 
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Handles a connection's transient notifications: typing, presence and profile changes. Thread-safe.
+/// Handles a connection's transient notifications: typing, receipts and profile changes. Thread-safe.
 /// </summary>
-internal sealed class SessionNotifications(GatewaySession session) : IPresenceListener
+internal sealed class SessionNotifications(GatewaySession session)
 {
     /// <summary>The minimum interval between two typing notifications of this connection in one room.</summary>
     private static readonly TimeSpan s_typingEvery = TimeSpan.FromSeconds(2);
@@ -71,22 +70,6 @@ internal sealed class SessionNotifications(GatewaySession session) : IPresenceLi
             _typedAt!.Remove(key);
         return ServerFrames.Error(command.Id, rejection);
     }
-
-    /// <summary>
-    /// Handles the <c>watch</c> command, which subscribes the client to the presence of a list of users. It replies
-    /// first, so that the users' current presence arrives after the reply.
-    /// </summary>
-    public Task WatchAsync(ClientFrame.Command command)
-    {
-        session.Commands.SendReply(
-            ServerFrames.Ok(command.Id, json => UserFrames.WriteUnknown(json, command.UnknownUsers))
-        );
-        session.Gateway.Host.Presence.Watch(this, [.. command.Users.Distinct(StringComparer.Ordinal)]);
-        return Task.CompletedTask;
-    }
-
-    void IPresenceListener.PresenceChanged(IReadOnlyList<PersonPresence> presences) =>
-        session.Writer.Send(ServerFrames.Presence(presences));
 
     private bool TryNoteTyping(string key)
     {

@@ -38,7 +38,7 @@ internal static class SessionQueries
                 CommandNames.Typing => SendAsync(session, session.Notifications.HandleTypingAsync(command, key!)),
                 CommandNames.Focus => SendAsync(session, session.Notifications.FocusAsync(command, key)),
                 CommandNames.Unsubscribe => session.Subscriptions.UnsubscribeAsync(command),
-                CommandNames.Watch => session.Notifications.WatchAsync(command),
+                CommandNames.Watch => session.Presence.WatchAsync(command),
                 CommandNames.Ping => SendAsync(session, Task.FromResult(ServerFrames.Ok(command.Id))),
                 _ => throw new UnreachableException($"{command.Name} has no handler."),
             },

@@ -45,7 +45,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                 .ConfigureAwait(false);
             var frame = Parse(received, GatewayLimits.FrameBytes);
             if (frame is ClientFrame.Command any)
-                session.Silence.Observe(any, session.User);
+                session.Silence.Observe(any);
             switch (frame)
             {
                 case null:

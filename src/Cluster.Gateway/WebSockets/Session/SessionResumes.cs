@@ -1,5 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Rooms;
@@ -133,7 +134,7 @@ internal sealed class SessionResumes(GatewaySession session)
                     session.Log.SessionFailed(cause, session.User);
 
                 // Back off exponentially, because failures tend to last.
-                pause = s_firstRetryDelay * (1 << Math.Min(failures++, 3));
+                pause = new Backoff(s_firstRetryDelay, 8 * s_firstRetryDelay).After(failures++);
             }
 
             stored = null;

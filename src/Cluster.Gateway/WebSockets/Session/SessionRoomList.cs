@@ -27,12 +27,6 @@ internal sealed class SessionRoomList(GatewaySession session)
     private const int CountedItemsMax = 200;
     private const long Never = long.MaxValue;
 
-    /// <summary>
-    /// The minimum interval between reloads during a rolling update. A node of an older release reports each changed
-    /// read position as a change of the list, which would otherwise cause a reload each time.
-    /// </summary>
-    private static readonly TimeSpan s_reloadIntervalDuringUpdate = TimeSpan.FromSeconds(1);
-
     private readonly ExpectedNotifications _expectedNotifications = new();
 
     /// <summary>
@@ -49,12 +43,8 @@ internal sealed class SessionRoomList(GatewaySession session)
     /// <summary>Handles the notification that an entry was added to or removed from the list.</summary>
     public void OnListChanged()
     {
-        if (!session.SignIn.IsWelcomed || _expectedNotifications.TryTake(session.Now))
-            return;
-        if (session.Gateway.Host.MemberWithout(ReadPositionsUpdate.Capability) is null)
+        if (session.SignIn.IsWelcomed && !_expectedNotifications.TryTake(session.Now))
             RequestReload();
-        else
-            RequestReloadAtMostEvery(s_reloadIntervalDuringUpdate);
     }
 
     /// <summary>
@@ -76,7 +66,7 @@ internal sealed class SessionRoomList(GatewaySession session)
         if (!session.SignIn.IsWelcomed || position.Origin == session)
             return;
         if (!WantsReads)
-            RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
+            RequestReloadSoon();
         else if (EntryFromMemory(position) is { } entry)
             session.Writer.Send(ServerFrames.Read(entry, session.User));
         else
@@ -113,10 +103,10 @@ internal sealed class SessionRoomList(GatewaySession session)
         }
     }
 
-    private void RequestReloadAtMostEvery(TimeSpan interval)
+    private void RequestReloadSoon()
     {
         lock (session.Lock)
-            RequestReloadBy(_lastDelayedReloadAt + interval);
+            RequestReloadBy(_lastDelayedReloadAt + ReadPositionsUpdate.ListReloadInterval);
         Tick(session.Now);
     }
 
@@ -161,7 +151,7 @@ internal sealed class SessionRoomList(GatewaySession session)
             if (_outdated is not null)
             {
                 if (_outdated.Count == OutdatedMax)
-                    RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
+                    RequestReloadSoon();
                 else if (!_outdated.Contains(room))
                     _outdated.Add(room);
                 return;
@@ -183,7 +173,7 @@ internal sealed class SessionRoomList(GatewaySession session)
                     .DispatchAsync(new OwnRoomsRequest { Only = room })
                     .ConfigureAwait(false);
                 if (rejection is not null)
-                    RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
+                    RequestReloadSoon();
                 else if (page.Rooms is [{ Since: > 0 } entry])
                     session.Writer.Send(ServerFrames.Read(entry, session.User));
             }
@@ -191,7 +181,7 @@ internal sealed class SessionRoomList(GatewaySession session)
             {
                 if (cause is not CallFailedException)
                     session.Log.SessionFailed(cause, session.User);
-                RequestReloadAtMostEvery(ReadPositionsUpdate.ListReloadInterval);
+                RequestReloadSoon();
             }
         }
     }

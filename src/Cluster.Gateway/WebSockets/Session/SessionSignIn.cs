@@ -60,10 +60,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             _failover.SpreadMs,
             _failover.Hosts,
             expiresIn,
-            takesOutboxKeys: Gateway.Host.MemberWithout(ChatRooms.InboxOptions.Capability) is null,
             Gateway.Files?.BytesMax,
-            takesThumbnails: Gateway.Files is not null
-                && Gateway.Host.MemberWithout(Rooms.Thumbnail.Capability) is null,
             Gateway.Host.Inbox
         );
         lock (session.Lock)
@@ -116,7 +113,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
             );
         if (await ApplyCredentialsAsync(renewed).ConfigureAwait(false) is { } failure)
             return ServerFrames.Error(command.Id, failure);
-        await Gateway.DisplayNames.StoreAsync(renewed).ConfigureAwait(false);
+        await Gateway.StoreSignInAsync(renewed).ConfigureAwait(false);
         return ServerFrames.Ok(command.Id, json => ServerFrames.WriteExpiry(json, renewed.ExpiresAt - Gateway.UtcNow));
     }
 
@@ -145,7 +142,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         _failover?.Refresh(spreadMs);
     }
 
-    /// <summary>Sends a frame that changes nothing, and that every released client understands.</summary>
+    /// <summary>Sends a frame that changes nothing.</summary>
     public void RepeatAdvice()
     {
         if (_failover is not null)

@@ -28,7 +28,7 @@ export async function attempt(client, queue, entry) {
     queue.confirm(entry, result, lastSeenIn(client, entry.room));
   } catch (cause) {
     const error = /** @type {ClusterClientError} */ (cause);
-    const isRecognized = entry.command ? true : isKeyed(client, entry);
+    const isRecognized = entry.command ? true : isKeyed(entry);
     const isRepeatable = !entry.wasUnkeyed && (client.hasEnded || (error.code === 'ClientReset' && isRecognized));
     if (!isRepeatable && !signal.aborted) queue.reject(entry, client.hasEnded ? unknownOutcome() : error);
   } finally {
@@ -81,22 +81,19 @@ async function sendMessage(client, queue, entry, signal) {
   }
   checkAge(entry);
   const mayBeRepeat = entry.wasUnkeyed === false || entry.page !== queue.page;
-  if (entry.wasUnkeyed || (mayBeRepeat && !isKeyed(client, entry))) throw unknownOutcome();
+  if (entry.wasUnkeyed || (mayBeRepeat && !isKeyed(entry))) throw unknownOutcome();
   const uploaded = needsUpload(entry) ? await upload(client, queue, entry, signal) : entry.uploaded;
   signal.throwIfAborted();
-  queue.update(entry, { page: queue.page, uploaded, progress: null, wasUnkeyed: !isKeyed(client, entry) });
+  queue.update(entry, { page: queue.page, uploaded, progress: null, wasUnkeyed: !isKeyed(entry) });
   const { text, key, reply, ...fields } = entry.draft;
   entry.sentText ??= text;
-  const keys = isKeyed(client, entry) ? { outboxKey: key, ...seenOf(entry) } : { seenSeq: undefined, seenAt: undefined };
+  const keys = isKeyed(entry) ? { outboxKey: key, ...seenOf(entry) } : { seenSeq: undefined, seenAt: undefined };
   const options = { ...fields, ...keys, reply: reply || undefined, files: uploaded, [SIGNAL]: signal };
   return client.say(entry.room, text, options);
 }
 
-/**
- * @param {ClusterClient} client
- * @param {Entry} entry
- */
-const isKeyed = (client, { room }) => client.takesOutboxKeys && addressOf(room).kind !== 'conference';
+/** @param {Entry} entry */
+const isKeyed = ({ room }) => addressOf(room).kind !== 'conference';
 
 /** @param {MessageEntry} entry Returns what identifies its room among those of the same name. */
 function seenOf({ room, at, followsJoin, draft: { seenSeq, seenAt } }) {

@@ -1,5 +1,5 @@
 // All that one user has done and the server has not confirmed. A page has one such queue, and pages share it through the storage.
-// Each entry has a storage key of its own, so that two tabs never overwrite each other's. Pages of 0.4.0 read only the messages.
+// Each entry has a storage key of its own, so that two tabs never overwrite each other's.
 // Web Locks would tell exactly whether a page still sends, but exist only in secure contexts. IndexedDB could hold
 // files, but its writes may not finish before a page closes.
 

@@ -169,7 +169,7 @@ export class Acts {
 
   get #guard() {
     const { client } = this.#store.connection;
-    return client.takesOutboxKeys ? { seenSeq: this.#seen.seenSeq, ...client.seenIn(this.#room) } : {};
+    return { seenSeq: this.#seen.seenSeq, ...client.seenIn(this.#room) };
   }
 
   /** @param {number} [seq] Returns an item that a rollback loses if it loses that message: the message, or the stream's last. */

@@ -28,7 +28,7 @@ export const run = (client, kind, room, fields, signal) => Object(client)[RUN](k
 export function onReply(client, handler) { Object(client)[ON_REPLY] = handler; }
 
 /**
- * What the server accepts and offers. A node before 0.5.0 says none of it.
+ * What the server accepts and offers.
  * @param {ClusterClient} client
  * @returns {{fileBytes?: number, thumbnailBytes?: number, replyNotices?: boolean, deletesRooms?: boolean, takesReports?: boolean,
  *   blocksHide?: boolean}}

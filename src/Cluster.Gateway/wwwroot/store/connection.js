@@ -22,7 +22,7 @@ export const EVENTS = /** @type {const} */ ([
   'onConnection',
 ]);
 
-/** The user has lost the room, or the server is older. A view shows the former, and does without the latter. */
+/** The user has lost the room, or the server lacks a feature. A view shows the former, and does without the latter. */
 const EXPECTED = ['NotInRoom', 'NotAllowed', 'NotSupported', 'BadCommand'];
 
 export class Connection {

@@ -69,7 +69,6 @@ export class Conversations {
       const focus = JSON.stringify(rooms);
       if (state !== 'connected' || focus === this.#focus || (rooms.length === 0 && this.#focus === null && !store.list)) return;
       this.#focus = focus;
-      // A node before 0.5.0 takes only the room.
       run(client, 'focus', rooms.at(-1) ?? '', { allRooms: rooms.length > 1 || undefined })
         .catch(error => this.#connection.warn('The focus could not be set.', error));
     });

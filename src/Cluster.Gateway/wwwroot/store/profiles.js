@@ -111,7 +111,7 @@ export class Profiles {
     while (this.#wanted.size > 0) {
       const users = [...this.#wanted].slice(0, BATCH);
       for (const user of users) this.#wanted.delete(user);
-      // An older server does not know the query; the ids are shown then.
+      // Without an answer, the known names or the ids are shown.
       const { profiles, unknown = [] } = await this.#client.users(users)
         .catch(() => ({ profiles: users.map(user => this.cached(user)), unknown: undefined }));
       this.#keep(users.map(user =>

@@ -6,7 +6,7 @@ import { lastSeqOf } from './read-position.js';
 
 /** A larger room has no receipts. */
 const MEMBERS_MAX = 20;
-/** Receipts are off, or the server is older. */
+/** Receipts are off, or the server does not offer them. */
 const UNAVAILABLE = ['NotAllowed', 'NotSupported', 'BadCommand', 'UnknownCommand'];
 
 /** Until their next connection, these clients need not ask again. @type {WeakMap<ClusterClient, number>} */

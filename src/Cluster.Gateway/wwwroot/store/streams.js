@@ -20,8 +20,6 @@ export class Streams {
   #connection;
   #isUpdateDue = false;
   #switching = 0;
-  /** A node before 0.5.0 cannot end a stream. This is the number of the connection on which one has said so. */
-  #lacksUnsubscribeAt = -1;
   /** The server's spelling of rooms that were named otherwise. @type {Map<string, string>} */
   #aliases = new Map();
   /** The rooms that the application has joined through each of its clients, which it may listen to. @type {Set<Set<string>>} */
@@ -182,7 +180,7 @@ export class Streams {
     const isJoining = (/** @type {Membership} */ room) => joining.has(room.key) && !room.isMember;
     for (const room of list.all.values()) {
       if (room.isSwitching || wanted.has(room) || room.kind === 'conference') continue;
-      if (room.isStreamed && this.#lacksUnsubscribeAt !== client.failOvers) this.#switch(room, client.unsubscribe(room.key));
+      if (room.isStreamed) this.#switch(room, client.unsubscribe(room.key));
       else if (!room.isStreamed && !room.isListed && !needed.has(room)) list.all.delete(room.key);
     }
     for (const room of wanted) {
@@ -197,15 +195,13 @@ export class Streams {
    */
   async #switch(room, command) {
     const { client, waits } = this.#connection;
-    const isEnding = room.isStreamed;
     room.isSwitching = true;
     this.#switching++;
     try {
       await waits.watch(command);
     } catch (error) {
       const failure = failureOf(error);
-      if (isEnding) this.#lacksUnsubscribeAt = client.failOvers;
-      else if (!client.hasEnded && !room.isStreamed && failure.code !== 'ClientReset') this.ended(room.key, failure);
+      if (!client.hasEnded && !room.isStreamed && failure.code !== 'ClientReset') this.ended(room.key, failure);
     }
     room.isSwitching = false;
     if (--this.#switching <= SWITCHING_MAX / 2 || this.#connection.conversations.of(room.key).length > 0) this.update();

@@ -31,32 +31,21 @@ internal sealed class ClusterOptionsBinder
         "Secret",
     ];
 
-    private readonly ImmutableArray<string>.Builder _warnings = ImmutableArray.CreateBuilder<string>();
     private readonly ImmutableArray<string>.Builder _errors = ImmutableArray.CreateBuilder<string>();
-    private readonly ImmutableArray<string>.Builder _ignored = ImmutableArray.CreateBuilder<string>();
 
-    private ClusterOptionsBinder(object options, IConfigurationSection section) => Bind(options, section, "");
+    private ClusterOptionsBinder(object options, IConfigurationSection section) => BindSection(options, section);
 
-    /// <summary>
-    /// Binds the section. Returns the errors, the ignored keys of the classic engine, and warnings about values that
-    /// are probably mistakes.
-    /// </summary>
-    public static (ImmutableArray<string> Faults, ImmutableArray<string> Ignored, ImmutableArray<string> Warnings) Bind(
-        object options,
-        IConfigurationSection section
-    )
-    {
-        var binder = new ClusterOptionsBinder(options, section);
-        return (binder._errors.ToImmutable(), binder._ignored.ToImmutable(), binder._warnings.ToImmutable());
-    }
+    /// <summary>Binds the section, and returns the errors.</summary>
+    public static ImmutableArray<string> Bind(object options, IConfigurationSection section) =>
+        new ClusterOptionsBinder(options, section)._errors.ToImmutable();
 
     /// <summary>
     /// Binds values that are given by their full keys, such as <c>Cluster:Node:Name</c>, and returns the errors.
     /// </summary>
     public static ImmutableArray<string> Bind(object options, IEnumerable<KeyValuePair<string, string>> values) =>
-        Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values!).Build().GetSection("Cluster")).Faults;
+        Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values!).Build().GetSection("Cluster"));
 
-    private void Bind(object target, IConfigurationSection section, string prefix)
+    private void BindSection(object target, IConfigurationSection section)
     {
         var settings = target
             .GetType()
@@ -65,7 +54,6 @@ internal sealed class ClusterOptionsBinder
             .ToList();
         foreach (var child in section.GetChildren())
         {
-            var key = prefix + child.Key;
             if (
                 target is ISettingsRoot
                 && child.Key.Equals(ISettingsRoot.Controllers, StringComparison.OrdinalIgnoreCase)
@@ -73,11 +61,7 @@ internal sealed class ClusterOptionsBinder
             {
                 continue; // Each controller binds its own section.
             }
-            if (ClassicSettings.Contains(key))
-            {
-                _ignored.Add(child.Path);
-            }
-            else if (
+            if (
                 SecretFiles.SettingOf(child.Key) is { } name
                 && settings.Find(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } secret
             )
@@ -100,7 +84,7 @@ internal sealed class ClusterOptionsBinder
                         + "Correct the name or remove it."
                 );
             }
-            else if (Read(setting.PropertyType, setting.GetValue(target), child, key) is { } read)
+            else if (Read(setting.PropertyType, setting.GetValue(target), child) is { } read)
             {
                 setting.SetValue(target, read);
             }
@@ -110,13 +94,13 @@ internal sealed class ClusterOptionsBinder
     /// <summary>
     /// Returns a setting's value after applying the section to its current value; null if an error was recorded.
     /// </summary>
-    private object? Read(Type type, object? current, IConfigurationSection section, string key)
+    private object? Read(Type type, object? current, IConfigurationSection section)
     {
         var children = section.GetChildren().ToList();
         if (Nullable.GetUnderlyingType(type) is { } valueType)
             return children.Count == 0 && string.IsNullOrWhiteSpace(section.Value)
                 ? null
-                : Read(valueType, current, section, key);
+                : Read(valueType, current, section);
         if (type == typeof(IReadOnlyList<string>))
         {
             if (children.Count == 0)
@@ -124,22 +108,6 @@ internal sealed class ClusterOptionsBinder
             return children.Index().All(c => c.Item.Key == $"{c.Index}")
                 ? children.ConvertAll(c => c.Value ?? "")
                 : AddError($"{section.Path} is a list; number its entries from 0, without a gap.");
-        }
-        // .NET reads 48:00:00 as 48 days, although users mean 48 hours. The sections named below reject such a value.
-        // The other sections read it as days, as earlier releases did: reading it as hours would shorten an existing
-        // retention period.
-        if (
-            type == typeof(TimeSpan)
-            && key.Split(':')[0].ToUpperInvariant() is "JOBS" or "JOBKINDS" or "SCHEDULES" or "CHECKERS"
-            && section.Value?.Split(':') is [var first, _, _]
-            && int.TryParse(first, out var hours)
-            && hours >= 24
-        )
-        {
-            return AddError(
-                $"{section.Path} is '{section.Value}', which would be read as days; "
-                    + $"for that many hours, give {hours / 24}.{hours % 24:00}:00:00."
-            );
         }
         if (
             type == typeof(string)
@@ -174,12 +142,12 @@ internal sealed class ClusterOptionsBinder
         if (current is IDictionary dictionary)
         {
             foreach (var child in children)
-                if (Read(type.GenericTypeArguments[1], dictionary[child.Key], child, $"{key}:{child.Key}") is { } entry)
+                if (Read(type.GenericTypeArguments[1], dictionary[child.Key], child) is { } entry)
                     dictionary[child.Key] = entry;
         }
         else
         {
-            Bind(current, section, key + ":");
+            BindSection(current, section);
         }
         return current;
     }
@@ -195,20 +163,17 @@ internal sealed class ClusterOptionsBinder
             case null:
                 return AddError($"{section.Path} is '{section.Value}'; give {TypedValues.DescribeExpected(type)}.");
             case TimeSpan time when TypedValues.DescribeSurprisingDuration(text, time) is { } read:
-                _warnings.Add(
-                    $"{section.Path} is '{text}', which is read as {read}. "
+                return AddError(
+                    $"{section.Path} is '{text}', which would be read as {read}. "
                         + "Write it with a unit, such as 30s, 2 min, 48h or 30 days."
                 );
-                return time;
             case string when section.Key.ToUpperInvariant() is "HOSTS" or "PREFER" or "ORIGINS":
                 return string.Join(',', text.Split([';', ' '], StringSplitOptions.RemoveEmptyEntries))
                     .Replace(",,", ",", StringComparison.Ordinal);
             case string when SecretFiles.IsSecret(section.Key) && Path.IsPathRooted(text) && File.Exists(text):
-                _warnings.Add(
-                    $"{section.Path} is the path of a file, and that path itself is used as the value. "
-                        + $"To use the file's content, give it as {section.Path}File."
+                return AddError(
+                    $"{section.Path} is the path of a file. To use the file's content, give it as {section.Path}File."
                 );
-                return text;
             case var value:
                 return value;
         }

@@ -8,13 +8,13 @@ namespace ActorCluster.Common;
 internal static class MisspelledKeys
 {
     /// <summary>
-    /// Returns a warning for each key like <c>Cluster_Store_Postgres</c> or <c>Cluster.Node.Name</c>. Values are not
+    /// Returns an error for each key like <c>Cluster_Store_Postgres</c> or <c>Cluster.Node.Name</c>. Values are not
     /// shown.
     /// </summary>
     /// <param name="configuration">The application's whole configuration.</param>
     /// <param name="section">The path of the node's section.</param>
     /// <param name="options">An options object, whose properties define the valid keys.</param>
-    public static IEnumerable<string> Warnings(IConfiguration configuration, string section, object options)
+    public static IEnumerable<string> Find(IConfiguration configuration, string section, object options)
     {
         var known = OptionValues.Flatten(options, section).Select(setting => setting.Key).ToList();
         var keysByLetters = known
@@ -28,7 +28,7 @@ internal static class MisspelledKeys
             where key is not null && configuration[key] is null
             orderby setting.Key
             let variable = key.Replace(":", "__", StringComparison.Ordinal)
-            select $"{setting.Key} is ignored. Write --{key} on the command line, or {variable} in the environment.";
+            select $"{setting.Key} is no setting. Write --{key} on the command line, or {variable} in the environment.";
     }
 
     private static string Normalize(string key) => string.Concat(key.Where(char.IsLetterOrDigit)).ToUpperInvariant();

@@ -43,7 +43,7 @@ internal static class SecretFiles
             throw new ClusterStartException(
                 $"{key} does not name a file that this process can see. Give the path of the secret's file."
             );
-        return ForeignFile.Read(path).Text.Trim() is { Length: > 0 } secret
+        return TextFile.Read(path).Trim() is { Length: > 0 } secret
             ? secret
             : throw new ClusterStartException($"{key} names {path}, which is empty.");
     }

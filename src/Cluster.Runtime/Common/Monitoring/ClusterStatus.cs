@@ -26,16 +26,12 @@ namespace ActorCluster.Hosting;
 /// </param>
 /// <param name="LastEnd">Why this node's incarnation has ended; null if it has not.</param>
 /// <param name="ActiveEntities">The number of entities in this node's memory.</param>
-/// <param name="UncommittedRows">Always 0; kept for compatibility.</param>
 /// <param name="Witnesses">
 /// This node's last probe of each witness in <c>Cluster:Downing:Witnesses</c>. A witness is an external address that
 /// helps to resolve network partitions.
 /// </param>
 /// <param name="BrokenLinks">The members that this node reaches only through an intermediate node.</param>
 /// <param name="Settings">The settings that the cluster shares.</param>
-/// <param name="FailingTimers">Always 0; kept for compatibility.</param>
-/// <param name="LacksAssentOf">Always empty; kept for compatibility.</param>
-/// <param name="PoolDelaySeconds">Always 0; kept for compatibility.</param>
 /// <param name="PolicyFault">
 /// The first failure of the application's own split-brain resolver in this incarnation; null if there was none.
 /// </param>
@@ -53,13 +49,9 @@ public sealed record ClusterStatus(
     ImmutableArray<string> LastDecisions,
     string? LastEnd,
     int ActiveEntities,
-    int UncommittedRows,
     ImmutableArray<WitnessStatusLine> Witnesses,
     ImmutableArray<BrokenLinkLine> BrokenLinks,
     SettingsStatus Settings,
-    int FailingTimers,
-    ImmutableArray<string> LacksAssentOf,
-    double PoolDelaySeconds,
     string? PolicyFault = null
 )
 {
@@ -83,7 +75,6 @@ public sealed record ClusterStatus(
 /// <param name="Link">The address at which other nodes reach the member.</param>
 /// <param name="Clients">The member's URL for clients.</param>
 /// <param name="DownReason">Why the member was downed; empty while it is running.</param>
-/// <param name="Sick">Always false; kept for compatibility.</param>
 public sealed record MemberStatusLine(
     string Name,
     long Incarnation,
@@ -91,8 +82,7 @@ public sealed record MemberStatusLine(
     bool Reachable,
     string Link,
     string Clients,
-    string DownReason,
-    bool Sick
+    string DownReason
 )
 {
     /// <summary>

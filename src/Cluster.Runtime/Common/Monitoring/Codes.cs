@@ -62,7 +62,10 @@ internal static class Codes
     /// <value>Warning</value>
     public const string BackupUnhosted = "backup-unhosted";
 
-    /// <summary>The last backup is older than <c>Cluster:Backup:MaxAge</c>.</summary>
+    /// <summary>
+    /// The last backup is older than <c>Cluster:Backup:MaxAge</c>. Without that setting, a cluster outside the
+    /// environment Development has had no backup and no schedule for its first hour.
+    /// </summary>
     /// <value>Warning</value>
     public const string BackupOld = "backup-old";
 
@@ -179,9 +182,9 @@ internal static class Codes
     /// <value>Warning</value>
     public const string LinkRelayed = "link-relayed";
 
-    /// <summary>An erasure waits for a node whose version cannot erase everything.</summary>
+    /// <summary>Nodes have different settings under <c>Cluster:Retention</c>. The longest one applies.</summary>
     /// <value>Warning</value>
-    public const string ErasureWaits = "erasure-waits";
+    public const string RetentionDiffers = "retention-differs";
 
     /// <summary>The search index is being built.</summary>
     /// <value>Warning</value>

@@ -12,14 +12,14 @@ internal sealed class RestartPause(TimeSpan firstPause)
     /// <summary>A run that lasts this long counts as healthy, and resets the pause.</summary>
     public static readonly TimeSpan HealthyRunTime = TimeSpan.FromMinutes(1);
 
-    private TimeSpan _next;
+    private int _shortRuns;
 
     /// <summary>Returns the pause before the next restart.</summary>
     /// <param name="ranFor">The duration of the run that has just ended.</param>
     public TimeSpan After(TimeSpan ranFor)
     {
-        var pause = ranFor < HealthyRunTime && _next > firstPause ? _next : firstPause;
-        _next = pause * 2 < Longest ? pause * 2 : Longest;
-        return pause;
+        if (ranFor >= HealthyRunTime)
+            _shortRuns = 0;
+        return new Backoff(firstPause, Longest).After(_shortRuns++);
     }
 }

@@ -4,8 +4,8 @@ using ActorCluster.Storage;
 namespace ActorCluster.Membership;
 
 /// <summary>
-/// Rejects the node's start if the database is only partly restored, has the schema of a newer release, or is not the
-/// database that this node used before.
+/// Rejects the node's start if the database is only partly restored, has the schema of a newer release, is in use by a
+/// node that is too old, or is not the database that this node used before.
 /// </summary>
 /// <param name="store">The database.</param>
 /// <param name="known">The record of the database that the node used before; null if it keeps none.</param>
@@ -33,12 +33,13 @@ internal sealed class DatabaseCheck(StoreAddress store, KnownStore? known) : IPr
 
         var version = await db.CountAsync($"SELECT coalesce(max(schema_version), 1) FROM {store.Table("ac_cluster")}")
             .ConfigureAwait(false);
-        if (version <= NodeSchema.Version)
-            return;
-        throw new ClusterStartException(
-            $"{location} has schema version {version}; this build knows up to {NodeSchema.Version}. "
-                + "Start the newer release that wrote it, or name another database."
-        );
+        if (version > NodeSchema.Version)
+            throw new ClusterStartException(
+                $"{location} has schema version {version}; this build knows up to {NodeSchema.Version}. "
+                    + "Start the newer release that wrote it, or name another database."
+            );
+        if (await TooOldNodes.FindRunningAsync(db, store).ConfigureAwait(false) is { } refusal)
+            throw new ClusterStartException(refusal);
     }
 
     public async Task<string?> AfterMigrationsAsync(StoreSession db)

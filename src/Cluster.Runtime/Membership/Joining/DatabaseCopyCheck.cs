@@ -8,10 +8,6 @@ namespace ActorCluster.Membership;
 /// Asks running members whether their database has the row that this starting node has just written. If a member's
 /// database lacks the row, this node runs on a copy of the cluster's database. Thread-safe.
 /// </summary>
-/// <remarks>
-/// Release 0.2.0 does not have this check, so its nodes never reply. A starting node joins such members only if it sees
-/// their heartbeats in its own database.
-/// </remarks>
 internal sealed class DatabaseCopyCheck(ActorSystem system, Incarnation self)
 {
     private const string ActorName = "admission";

@@ -17,7 +17,7 @@ internal sealed class OriginalClusterWait(Func<string, Task<bool>> acceptsConnec
 
     /// <summary>
     /// The wait is limited, because the process that listens at a member's address may never reply. It may be another
-    /// program, or a node of release 0.2.0, which has no <see cref="DatabaseCopyCheck"/>.
+    /// program.
     /// </summary>
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 

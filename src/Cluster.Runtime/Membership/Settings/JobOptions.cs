@@ -40,10 +40,10 @@ public sealed class JobOptions
     public int AtOnce { get; set; } = 16;
 
     /// <summary>
-    /// How many times a job may throw or time out before it is <c>Failed</c>, 1 to 100. Attempts that end because their
-    /// node stops or is downed do not count.
+    /// How many times a job may throw before it is <c>Failed</c>, 1 to 100. The default lasts for about 16 hours. A
+    /// timeout uses up a third of them. Attempts that end because their node stops or is downed do not count.
     /// </summary>
-    public int Attempts { get; set; } = 3;
+    public int Attempts { get; set; } = 100;
 
     /// <summary>The time limit of each attempt of a job, 1 s to 7 days.</summary>
     /// <remarks>

@@ -99,10 +99,6 @@ internal sealed class LiveSettings
             var parsed = OptionValues
                 .Flatten(withOnlyThisValue.Options)
                 .FirstOrDefault(v => v.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
-            if (int.TryParse(value, out var days) && parsed.Value == $"{days}.00:00:00")
-                throw new ArgumentException(
-                    $"{parsed.Key} is '{value}', which would be read as days; give a unit, such as 30s or 30m."
-                );
             overrides = overrides.SetItem(
                 parsed.Key ?? throw new ArgumentException($"{key} is unknown, or cannot be changed while nodes run."),
                 parsed.Value

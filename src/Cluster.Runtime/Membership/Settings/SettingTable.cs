@@ -24,7 +24,11 @@ internal sealed class SettingTable(StoreAddress store, StoreSession db)
                     one INTEGER PRIMARY KEY CHECK (one = 1), version BIGINT NOT NULL, cluster TEXT NOT NULL,
                     configured TEXT NOT NULL, ordered TEXT NOT NULL)
                 """,
-            $"INSERT INTO {store.Table(Name)} VALUES(1, 1, '', '{{}}', '{{}}') ON CONFLICT DO NOTHING",
+            $$"""
+                INSERT INTO {{store.Table(Name)}}(one, version, cluster, configured, ordered)
+                VALUES(1, 1, '', '{}', '{}')
+                ON CONFLICT DO NOTHING
+                """,
         ];
 
     public Task<LiveSettings> ReadAsync() => ReadAsync("");

@@ -47,9 +47,10 @@ internal sealed partial class StandaloneOptions
             }
         }
         var options = new StandaloneOptions();
-        var bindErrors = ClusterOptionsBinder
-            .Bind(options, new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection("Cluster"))
-            .Faults;
+        var bindErrors = ClusterOptionsBinder.Bind(
+            options,
+            new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection("Cluster")
+        );
         if (options.Store.IsEmpty && nodeStore is not null)
             options.Store = nodeStore;
         string[] errors =

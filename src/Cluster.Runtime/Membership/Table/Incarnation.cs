@@ -116,8 +116,7 @@ internal sealed record Incarnation
         };
 
     /// <summary>
-    /// Adds what a node announces about itself. Capabilities are stored among the roles, where older releases ignore
-    /// them.
+    /// Adds what a node announces about itself. Capabilities are stored among the roles.
     /// </summary>
     public Incarnation With(RuntimeOptions options, IEnumerable<string> capabilities)
     {

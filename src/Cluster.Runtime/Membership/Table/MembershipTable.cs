@@ -144,7 +144,10 @@ internal abstract class MembershipTable(StoreAddress store) : IAsyncDisposable
                 .ConfigureAwait(false);
             if (drainBy is { } by)
                 await db.RunAsync(
-                        $"INSERT INTO {Drains} SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'",
+                        $"""
+                        INSERT INTO {Drains}(life, empty_by)
+                        SELECT id, @by FROM {Incarnations} WHERE id = @life AND state = 'In'
+                        """,
                         ("by", by.ToUnixTimeMilliseconds()),
                         ("life", incarnationId)
                     )

@@ -26,8 +26,8 @@ namespace ActorCluster.Membership;
 internal static class NodeSchema
 {
     /// <summary>
-    /// The schema version in <c>ac_cluster</c>. It stays 1 while older releases may share the database, because they
-    /// reject a higher version. Change the schema by adding a <see cref="Migration"/> instead.
+    /// The schema version in <c>ac_cluster</c>. A node rejects a higher version than its own, so raising it rules
+    /// out a rolling update. Change the schema by adding a <see cref="Migration"/> instead.
     /// </summary>
     public const int Version = 1;
 
@@ -57,7 +57,11 @@ internal static class NodeSchema
                 CREATE TABLE IF NOT EXISTS {store.Table("ac_controller_host")}(
                     name TEXT NOT NULL, life BIGINT NOT NULL, PRIMARY KEY(name, life))
                 """,
-            $"INSERT INTO {store.Table("ac_cluster")} VALUES(1, {Version}, '', '', '', 1) ON CONFLICT DO NOTHING",
+            $"""
+                INSERT INTO {store.Table("ac_cluster")}(one, schema_version, id, settings, secret_mark, next_place)
+                VALUES(1, {Version}, '', '', '', 1)
+                ON CONFLICT DO NOTHING
+                """,
             .. SettingTable.Statements(store),
             EventTable.Statement(store),
             HomeTable.Statement(store),

@@ -90,11 +90,5 @@ internal sealed class PostgresDialect : SqlDialect
         [$"ALTER TABLE {table} REPLICA IDENTITY FULL"];
 
     public override IReadOnlyList<StoreStatement> RunAloneOn(string table) =>
-        [
-            new("SELECT pg_advisory_xact_lock(hashtext(@table))", ("table", table)),
-            // Nodes of release 0.2.0 lock the whole table instead of taking the advisory lock, so this second lock is
-            // needed to exclude them. It is the mode that every write takes anyway, so it does not wait for maintenance
-            // such as VACUUM.
-            new($"LOCK TABLE {table} IN ROW EXCLUSIVE MODE"),
-        ];
+        [new("SELECT pg_advisory_xact_lock(hashtext(@table))", ("table", table))];
 }

@@ -5,7 +5,6 @@ namespace ActorCluster.Storage;
 /// <param name="Number">The migration's number within the feature, from 1.</param>
 /// <param name="Statements">
 /// Returns the statements. They must be idempotent, because a database may have the tables but no record of the
-/// migration. They must also keep nodes of older releases working. Those nodes run INSERT without a column list, so a
-/// table that was released never gets a new column.
+/// migration. They must also keep the nodes of the release before working.
 /// </param>
 internal sealed record Migration(string Feature, int Number, Func<StoreAddress, IEnumerable<string>> Statements);

@@ -65,7 +65,7 @@ internal static partial class Migrations
             foreach (var statement in migration.Statements(store))
                 await RunAsync(db, store, statement).ConfigureAwait(false);
             await db.RunAsync(
-                    $"INSERT INTO {table} VALUES(@feature, @number, {store.Sql.NowMs})",
+                    $"INSERT INTO {table}(feature, number, applied_at) VALUES(@feature, @number, {store.Sql.NowMs})",
                     ("feature", migration.Feature),
                     ("number", migration.Number)
                 )

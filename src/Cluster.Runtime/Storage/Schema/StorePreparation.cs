@@ -119,7 +119,7 @@ internal static class StorePreparation
         cause switch
         {
             SqliteException { SqliteErrorCode: SqliteBusy } => $"another process has locked {PathOf(store)}; "
-                + "a node that migrates a classic engine's database may need a minute",
+                + "a node that migrates the database may need a minute",
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
                 $"{StoreLocation.Describe(store)}: {PostgresHosts.ReadOnlyMessage}",
             PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } =>

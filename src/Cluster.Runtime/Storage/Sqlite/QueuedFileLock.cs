@@ -66,7 +66,7 @@ internal sealed class QueuedFileLock : IDisposable
             };
             if (!File.Exists(path))
                 File.Open(path, create).Dispose();
-            // On Apple Silicon, release 0.2.1 and older created the file with arbitrary permissions, so repair them.
+            // A file that its owner cannot open would keep every node from writing.
             else if (!File.GetUnixFileMode(path).HasFlag(OwnerReadWrite))
                 File.SetUnixFileMode(path, DefaultMode);
         }

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using ActorCluster.Common;
 using Microsoft.Data.Sqlite;
 
 namespace ActorCluster.Storage;
@@ -84,10 +85,24 @@ internal sealed class SqliteEngine : StoreEngine
 
     public override async Task<T> PrepareAsync<T>(StoreAddress store, Func<StoreSession, Task<T>> prepare)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(store))!);
+        var path = PathOf(store);
+        PrivateFolder.Create(Path.GetDirectoryName(path)!);
         await using var db = await store.OpenAsync(SessionKind.Writer).ConfigureAwait(false);
+
+        // The write-ahead log takes the mode of a new file. An existing one keeps what its operator has chosen.
+        if (!OperatingSystem.IsWindows() && new FileInfo(path).Length == 0)
+            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         await db.RunAsync("PRAGMA journal_mode = WAL; PRAGMA cache_size = -65536").ConfigureAwait(false);
         return await prepare(db).ConfigureAwait(false);
+    }
+
+    public override async Task<bool> TryEmptyLogAsync(StoreAddress store)
+    {
+        await using var connection = new StoreConnection(store);
+        var isBlocked = await connection
+            .WriteAsync(db => Task.Run(() => db.CountAsync("PRAGMA wal_checkpoint(TRUNCATE)")))
+            .ConfigureAwait(false);
+        return isBlocked == 0;
     }
 
     /// <summary>Does nothing, because the transaction already holds the write lock.</summary>

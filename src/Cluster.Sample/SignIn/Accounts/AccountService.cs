@@ -1,3 +1,4 @@
+using ADRaffy.ENSNormalize;
 using Microsoft.AspNetCore.Identity;
 using static Microsoft.AspNetCore.Http.StatusCodes;
 
@@ -7,13 +8,16 @@ namespace ActorCluster.Sample.SignIn;
 /// Registers accounts, verifies passwords and changes them. Each call uses about 0.1 s of CPU time to hash the
 /// password.
 /// </summary>
-internal sealed class AccountService(Accounts accounts, ProfileRepository profileRepository, Throttle throttle)
+internal sealed class AccountService(
+    Accounts accounts,
+    ProfileRepository profileRepository,
+    Throttle throttle,
+    IPasswordHasher<Account> hasher
+)
 {
     // The limits of a password's length, in UTF-16 code units.
     private const int PasswordMin = 8;
     private const int PasswordMax = 200;
-
-    private static readonly PasswordHasher<Account> s_hasher = new();
 
     private static readonly Rejection s_wrongCode = new(
         Status403Forbidden,
@@ -31,7 +35,7 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
     /// A dummy account with a random password. A sign-in to an account that does not exist is verified against this
     /// one, so that the response time does not reveal which accounts exist.
     /// </summary>
-    private readonly Account _dummyAccount = new("", s_hasher.HashPassword(null!, Guid.NewGuid().ToString()), false);
+    private readonly Account _dummyAccount = new("", hasher.HashPassword(null!, Guid.NewGuid().ToString()), false);
 
     /// <summary>Creates an account.</summary>
     /// <param name="request">The name, the password and, for the first admin, the one-time code.</param>
@@ -54,6 +58,8 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
             return new Rejection(Status400BadRequest, "BadName", error);
         if (TryHash(request.Password) is not { } hash)
             return s_badPassword;
+        if (request.Name != name && accounts.Find(request.Name!) is not null)
+            return Rejection.NameTaken(name);
         var account = new Account(name, hash, isAdmin || code.Length > 0);
         switch (accounts.Add(account, code))
         {
@@ -76,11 +82,12 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
         var nameKey = Skeleton.Of(name);
         if (throttle.GetWait(source, nameKey) is var wait && wait > TimeSpan.Zero)
             return Rejection.TooManyTries(wait);
-        var account = error is null ? accounts.Find(name) : null;
+        // An account may be stored under its name as it was typed, which normalizing would change.
+        var account = error is null ? accounts.Find(request.Name!) ?? accounts.Find(name) : null;
         if (account?.Password is null)
             account = _dummyAccount;
-        var password = request.Password is { Length: <= PasswordMax } given ? UnicodeComposition.Compose(given) : "";
-        var match = s_hasher.VerifyHashedPassword(account, account.Password!, password);
+        var password = request.Password is { Length: <= PasswordMax } given ? given : "";
+        var match = Verify(account, password);
         if (match == PasswordVerificationResult.Failed || account == _dummyAccount)
         {
             throttle.RecordFailure(source, nameKey);
@@ -90,7 +97,7 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
         if (profileRepository.Find(account.Name) is { Locked: true })
             return new Rejection(Status403Forbidden, "AccountLocked", "This account is locked. Ask an admin.");
         if (match == PasswordVerificationResult.SuccessRehashNeeded)
-            account = accounts.Rehash(account, s_hasher.HashPassword(account, password));
+            account = accounts.Rehash(account, hasher.HashPassword(account, ENSNormalize.NF.NFC(password)));
         if (request.Code is not { Length: > 0 } code || account.IsAdmin)
             return account;
         if (accounts.Promote(account.Name, code))
@@ -124,9 +131,16 @@ internal sealed class AccountService(Accounts accounts, ProfileRepository profil
         return accounts.SetPassword(name, hash) ? null : Rejection.NoPassword;
     }
 
+    /// <summary>A stored hash is of the password's composed form (NFC), or of the password as it was typed.</summary>
+    private PasswordVerificationResult Verify(Account account, string password) =>
+        ((string[])[ENSNormalize.NF.NFC(password), password])
+            .Distinct()
+            .Select(form => hasher.VerifyHashedPassword(account, account.Password!, form))
+            .FirstOrDefault(match => match != PasswordVerificationResult.Failed);
+
     /// <summary>Returns the password's hash, or null if its length is not allowed.</summary>
     private string? TryHash(string? password) =>
         password is { Length: >= PasswordMin and <= PasswordMax }
-            ? s_hasher.HashPassword(_dummyAccount, UnicodeComposition.Compose(password))
+            ? hasher.HashPassword(_dummyAccount, ENSNormalize.NF.NFC(password))
             : null;
 }

@@ -6,7 +6,7 @@ namespace ActorCluster.Sample.SignIn;
 /// <summary>
 /// Stores the accounts, their credentials and the first admin's one-time code in the cluster's database.
 /// </summary>
-internal sealed class Accounts(SampleStore store, TimeProvider time)
+internal sealed class Accounts(SampleStore store)
 {
     private const int CodeLength = 12;
     private const string CodeLetters = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"; // Omits characters that are easily confused.
@@ -44,11 +44,10 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
         account = account with { IsAdmin = account.IsAdmin || code.Length > 0 };
         if (!Insert(db, account, null))
             return Outcome.Taken;
-        SessionTable.RecordCredential(db, account.Name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
         // Once there is an admin, the one-time code is invalidated. Its table has a single row, whose key "one" is 1.
         // An empty code means that it was used.
         if (account.IsAdmin)
-            db.Run("INSERT INTO sample_first_admin VALUES(1, '') ON CONFLICT(one) DO UPDATE SET code = ''");
+            db.Run("INSERT INTO sample_first_admin(one, code) VALUES(1, '') ON CONFLICT(one) DO UPDATE SET code = ''");
         db.Commit();
         return Outcome.Done;
     }
@@ -99,7 +98,6 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
             """;
         if (db.Run(sql, ("name", name), ("hash", hash), ("before", verifiedHash ?? "")) == 0)
             return false;
-        SessionTable.RecordCredential(db, name, since: time.GetUtcNow().ToUnixTimeSeconds(), time.GetUtcNow());
         if (keptSession is not null)
             SessionTable.Keep(db, keptSession, verifiedHash!, hash);
         db.Commit();
@@ -135,7 +133,7 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
             // the same account. If an account with this name and subject was deleted earlier, its sessions would match
             // the new account and become valid again, so they are ended.
             if (Insert(db, new Account(name + suffix, null, false), subject))
-                SessionTable.EndAll(db, name + suffix, time.GetUtcNow());
+                SessionTable.EndAll(db, name + suffix);
         }
     }
 
@@ -156,7 +154,7 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
                 return _isCodeUsed ? null : code;
             }
             db.Run(
-                "INSERT INTO sample_first_admin VALUES(1, @code) ON CONFLICT DO NOTHING",
+                "INSERT INTO sample_first_admin(one, code) VALUES(1, @code) ON CONFLICT DO NOTHING",
                 ("code", RandomNumberGenerator.GetString(CodeLetters, CodeLength))
             );
         }
@@ -170,6 +168,9 @@ internal sealed class Accounts(SampleStore store, TimeProvider time)
 
     private static bool Insert(SampleConnection db, Account account, string? subject)
     {
+        const string IsRetired = "SELECT 1 FROM sample_retired WHERE skeleton = @skeleton";
+        if (db.Read(_ => true, IsRetired, ("skeleton", Skeleton.Of(account.Name))) is [_])
+            return false;
         var inserted = db.Run(
             """
             INSERT INTO sample_account(name, skeleton, password, subject, is_admin)

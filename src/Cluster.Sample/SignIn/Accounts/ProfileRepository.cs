@@ -8,7 +8,7 @@ namespace ActorCluster.Sample.SignIn;
 /// admin role.
 /// </summary>
 /// <remarks>The methods throw <see cref="IOException"/> if the database is unavailable.</remarks>
-internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
+internal sealed class ProfileRepository(SampleStore store)
 {
     /// <summary>
     /// Creates the profile table. An account without a row has no display name and is not locked. <c>folded</c> is the
@@ -72,7 +72,7 @@ internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
         db.Begin();
         db.Run(
             """
-            INSERT INTO sample_profile VALUES(@name, @shown, @folded, 0)
+            INSERT INTO sample_profile(name, display_name, folded, is_locked) VALUES(@name, @shown, @folded, 0)
             ON CONFLICT (name) DO UPDATE SET display_name = excluded.display_name, folded = excluded.folded
             """,
             ("name", name),
@@ -108,7 +108,9 @@ internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
         RunAndEndSessions(
             name,
             $"""
-            INSERT INTO sample_profile VALUES(@name, '', '', {(isLocked ? 1 : 0)})
+            INSERT INTO sample_profile(name, display_name, folded, is_locked) VALUES(@name, '', '', {(
+                isLocked ? 1 : 0
+            )})
             ON CONFLICT (name) DO UPDATE SET is_locked = excluded.is_locked
             """
         );
@@ -123,11 +125,12 @@ internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
     public void Delete(string name) =>
         RunAndEndSessions(
             name,
+            "INSERT INTO sample_retired SELECT skeleton FROM sample_account WHERE name = @name ON CONFLICT DO NOTHING",
             "DELETE FROM sample_account WHERE name = @name",
             "DELETE FROM sample_profile WHERE name = @name",
             "DELETE FROM sample_look WHERE name = @name",
             "DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE name = @name)",
-            "UPDATE sample_credential SET credential = '' WHERE name = @name"
+            "DELETE FROM sample_credential WHERE name = @name"
         );
 
     private void RunAndEndSessions(string name, params string[] statements)
@@ -136,7 +139,7 @@ internal sealed class ProfileRepository(SampleStore store, TimeProvider time)
         db.Begin();
         foreach (var sql in statements)
             db.Run(sql, ("name", name));
-        SessionTable.EndAll(db, name, time.GetUtcNow());
+        SessionTable.EndAll(db, name);
         db.Commit();
     }
 

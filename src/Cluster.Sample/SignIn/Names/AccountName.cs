@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ADRaffy.ENSNormalize;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -50,7 +51,7 @@ internal static class AccountName
         // shortens the text.
         if (text.Length > 4 * CharactersMax)
             return ("", $"The name is too long; {CharactersMax} characters are allowed.");
-        var name = UnicodeComposition.Compose(string.Concat(text.Select(Width.Normalize)));
+        var name = ENSNormalize.NF.NFC(string.Concat(text.Select(Width.Normalize)));
         if (name.Length > CharactersMax)
             return (
                 "",

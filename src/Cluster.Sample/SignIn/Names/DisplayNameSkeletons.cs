@@ -31,7 +31,7 @@ internal static class DisplayNameSkeletons
             displayName.Length == 0
                 ? $"DELETE FROM {store.Table("sample_look")} WHERE name IN (SELECT name {WithDisplayName(store)})"
                 : $"""
-                INSERT INTO {store.Table("sample_look")} SELECT name, @look {WithDisplayName(store)}
+                INSERT INTO {store.Table("sample_look")}(name, skeleton) SELECT name, @look {WithDisplayName(store)}
                 ON CONFLICT (name) DO UPDATE SET skeleton = excluded.skeleton
                 """,
             ("name", name),

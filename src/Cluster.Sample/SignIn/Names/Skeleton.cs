@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using ADRaffy.ENSNormalize;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -31,7 +32,7 @@ internal static class Skeleton
     {
         var skeleton = new StringBuilder(name.Length);
         var usualWidth = string.Concat(name.Select(Width.Normalize));
-        var decomposed = string.Concat(UnicodeComposition.Decompose(usualWidth));
+        var decomposed = string.Concat(usualWidth.Select(Decompose));
         foreach (var rune in decomposed.EnumerateRunes())
         {
             var category = Rune.GetUnicodeCategory(rune);
@@ -56,4 +57,13 @@ internal static class Skeleton
 
         void Add(char c) => skeleton.Append(s_lookAlikes.GetValueOrDefault(c, c));
     }
+
+    /// <summary>
+    /// Separates a letter from its marks. Accounts are found by their stored skeletons, which have Tibetan, Balinese,
+    /// Hangul and the characters beyond the basic plane whole.
+    /// </summary>
+    private static string Decompose(char c) =>
+        c is < '\u00c0' or (>= '\u0f00' and <= '\u0fff') or (>= '\u1b00' and <= '\u1b7f') or >= '\uac00'
+            ? $"{c}"
+            : ENSNormalize.NF.NFD($"{c}");
 }

@@ -7,12 +7,15 @@ namespace ActorCluster.Sample.SignIn;
 /// Middleware that takes the user, the scheme and the client address from forwarded headers. It trusts those headers
 /// only from the configured proxy.
 /// </summary>
-internal sealed class ProxySignIn(ProxyOptions proxy)
+internal sealed class ProxySignIn(ProxyOptions proxy, bool isTrial = false)
 {
     /// <summary>
     /// The prefix of the names of users whom the proxy authenticates. No other name can start with it.
     /// </summary>
     private const string UserPrefix = "@";
+
+    /// <inheritdoc cref="SampleIdentity.IsTrial" path="/summary" />
+    public bool IsTrial => isTrial;
 
     /// <summary>
     /// Restores the scheme that the browser used, so that the redirect URL for an OpenID provider matches the browser's
@@ -36,17 +39,16 @@ internal sealed class ProxySignIn(ProxyOptions proxy)
     {
         var address = context.Connection.RemoteIpAddress;
         var user = proxy.Header.Length > 0 ? context.Request.Headers[proxy.Header].ToString().Trim() : "";
-        if (!proxy.IsProxyAddress(address))
-            return user.Length == 0
-                ? SampleIdentity.FromQueryOnLoopback(context, next)
-                : Reject(
-                    context,
-                    $"The header {proxy.Header} is accepted only from the proxy, "
-                        + $"and this request came from {address}. "
-                        + "Connect through the proxy, or leave the header out; SignIn:Proxy:From names the proxy."
-                );
+        var isFromProxy = proxy.IsProxyAddress(address);
         if (user.Length == 0)
-            return next(context);
+            return isTrial && !isFromProxy ? SampleIdentity.FromQueryOnLoopback(context, next) : next(context);
+        if (!isFromProxy)
+            return Reject(
+                context,
+                $"The header {proxy.Header} is accepted only from the proxy, "
+                    + $"and this request came from {address}. "
+                    + "Connect through the proxy, or leave the header out; SignIn:Proxy:From names the proxy."
+            );
         if (user.Length > AccountName.CharactersMax - UserPrefix.Length || user.Any(char.IsControl))
             return Reject(
                 context,

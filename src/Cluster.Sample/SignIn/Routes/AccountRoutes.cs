@@ -128,7 +128,8 @@ internal sealed class AccountRoutes(
             return null;
         });
 
-    private bool IsRegistrationOpenTo(HttpContext context) => options.Register ?? proxy.IsAtThisMachine(context);
+    private bool IsRegistrationOpenTo(HttpContext context) =>
+        options.Register ?? (proxy.IsTrial && proxy.IsAtThisMachine(context));
 
     private async Task RespondWithCallerAsync(HttpContext context, ClaimsPrincipal principal)
     {

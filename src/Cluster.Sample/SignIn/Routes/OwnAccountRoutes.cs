@@ -1,6 +1,7 @@
 using ActorCluster.Commands;
 using ActorCluster.Rooms;
 using ActorCluster.Sessions;
+using ADRaffy.ENSNormalize;
 
 namespace ActorCluster.Sample.SignIn;
 
@@ -60,7 +61,7 @@ internal sealed class OwnAccountRoutes(
                         "BadDisplayName",
                         $"Give a displayName of at most {DisplayNameCharactersMax} characters."
                     );
-                var name = UnicodeComposition.Compose(DisplayNames.Clean(given));
+                var name = ENSNormalize.NF.NFC(DisplayNames.Clean(given));
                 if (accounts.Find(name) is { } other && other.Name != account.Name)
                     return Rejection.NameTaken(name);
                 var affectedBefore = profileRepository.FindWithLookalike(account.Name);

@@ -49,26 +49,16 @@ internal sealed class SessionCheck(SessionTable sessions, ILogger<SessionCheck> 
 
     public async Task ValidateAsync(CookieValidatePrincipalContext context)
     {
-        var user = context.Principal!;
-        var name = user.Identity!.Name!;
-        var issued = context.Properties.IssuedUtc ?? DateTimeOffset.UnixEpoch;
-        // The cookies of release 0.2.0 have no session id, so one is derived from the cookie's time and user.
-        var isLegacyCookie = GetSessionId(user) is null;
-        var id = GetSessionId(user) ?? $"{issued.ToUnixTimeSeconds()} {name}";
-        if (isLegacyCookie)
-            ((ClaimsIdentity)user.Identity).AddClaim(new Claim(Claim, id));
+        if (GetSessionId(context.Principal!) is not { } id)
+        {
+            context.RejectPrincipal();
+            return;
+        }
 
         bool isValid;
         try
         {
-            var found = await sessions.ReadAsync([id]);
-            if (isLegacyCookie && found.Count == 0)
-            {
-                sessions.AdoptLegacyCookie(id, name, issued);
-                found = await sessions.ReadAsync([id]);
-            }
-
-            isValid = found.GetValueOrDefault(id);
+            isValid = (await sessions.ReadAsync([id])).GetValueOrDefault(id);
             Remember(id, isValid);
         }
         catch (Exception cause) when (cause is DbException or IOException or TimeoutException)

@@ -22,12 +22,9 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     [
         "CREATE TABLE IF NOT EXISTS sample_session"
             + "(id TEXT PRIMARY KEY, name TEXT NOT NULL, credential TEXT NOT NULL, expires BIGINT NOT NULL)",
-        // Cookies from release 0.2.0 contain no session id. Such a cookie is valid if it was issued after the account
-        // got its current credential, and this table records that time.
+        // Nothing reads this table. A running node of the release before writes to it, so it cannot be dropped yet.
         "CREATE TABLE IF NOT EXISTS sample_credential"
             + "(name TEXT PRIMARY KEY, credential TEXT NOT NULL, since BIGINT NOT NULL)",
-        $"INSERT INTO sample_credential SELECT name, {Credential}, 0 FROM sample_account "
-            + "WHERE TRUE ON CONFLICT DO NOTHING",
     ];
 
     /// <summary>Creates the table with the user agent and the address from which each session began.</summary>
@@ -58,14 +55,14 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         db.Run("DELETE FROM sample_device WHERE id IN (SELECT id FROM sample_session WHERE expires < @old)", cutoff);
         db.Run("DELETE FROM sample_session WHERE expires < @old", cutoff);
         db.Run(
-            "INSERT INTO sample_device VALUES(@id, @agent, @address)",
+            "INSERT INTO sample_device(id, agent, address) VALUES(@id, @agent, @address)",
             ("id", id),
             ("agent", device.Agent),
             ("address", device.Address)
         );
         db.Run(
             $"""
-            INSERT INTO sample_session
+            INSERT INTO sample_session(id, name, credential, expires)
             SELECT @id, name, {(password is null ? "subject" : "@password")}, @expires
             FROM sample_account
             WHERE name = @name
@@ -77,32 +74,6 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         );
         db.Commit();
         return id;
-    }
-
-    /// <summary>
-    /// Creates a session for a cookie from release 0.2.0, whose cookies have no session id. It does nothing if the
-    /// cookie has had a session before, or if the account was reset after the cookie was issued.
-    /// </summary>
-    /// <exception cref="IOException">The database is unavailable.</exception>
-    public void AdoptLegacyCookie(string id, string name, DateTimeOffset issued)
-    {
-        using var db = store.Open();
-        db.Begin();
-        RecordCredential(db, name, since: 0, time.GetUtcNow());
-        db.Run(
-            """
-            INSERT INTO sample_session
-            SELECT @id, name, credential, @expires
-            FROM sample_credential
-            WHERE name = @name AND since < @issued
-            ON CONFLICT DO NOTHING
-            """,
-            ("id", id),
-            ("name", name),
-            ("issued", issued.ToUnixTimeSeconds()),
-            ("expires", (issued + Lifetime).ToUnixTimeSeconds())
-        );
-        db.Commit();
     }
 
     /// <summary>Ends a session.</summary>
@@ -182,36 +153,12 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
         return found;
     }
 
-    /// <summary>Records an account's current credential, and the time from which it applies.</summary>
-    /// <param name="db">A connection with an open transaction.</param>
-    /// <param name="name">The account's name.</param>
-    /// <param name="since">The time to store, in Unix seconds, if the account has no record yet.</param>
-    /// <param name="now">The time to store if the existing record has a different credential.</param>
-    public static void RecordCredential(SampleConnection db, string name, long since, DateTimeOffset now) =>
-        db.Run(
-            $"""
-            INSERT INTO sample_credential SELECT name, {Credential}, @since FROM sample_account WHERE name = @name
-            ON CONFLICT (name) DO UPDATE SET credential = excluded.credential, since = @now
-            WHERE sample_credential.credential <> excluded.credential
-            """,
-            ("name", name),
-            ("since", since),
-            ("now", now.ToUnixTimeSeconds())
-        );
-
     /// <summary>
     /// Ends all sessions of an account. This is needed where the credential does not change, such as when an admin
     /// locks the account or a deleted OpenID account is recreated.
     /// </summary>
-    public static void EndAll(SampleConnection db, string name, DateTimeOffset now)
-    {
+    public static void EndAll(SampleConnection db, string name) =>
         db.Run("UPDATE sample_session SET credential = '' WHERE name = @name", ("name", name));
-        db.Run(
-            "UPDATE sample_credential SET since = @now WHERE name = @name",
-            ("name", name),
-            ("now", now.ToUnixTimeSeconds())
-        );
-    }
 
     /// <summary>
     /// Keeps the session from which the password was changed valid, by replacing its credential:
@@ -228,12 +175,11 @@ internal sealed class SessionTable(SampleStore store, TimeProvider time)
     /// <summary>Keeps an account's sessions valid after its password was rehashed with stronger parameters.</summary>
     public static void UpdateHash(SampleConnection db, string name, string before, string after)
     {
-        foreach (var table in (string[])["sample_session", "sample_credential"])
-            db.Run(
-                $"UPDATE {table} SET credential = @after WHERE name = @name AND credential = @before",
-                ("name", name),
-                ("before", before),
-                ("after", after)
-            );
+        db.Run(
+            "UPDATE sample_session SET credential = @after WHERE name = @name AND credential = @before",
+            ("name", name),
+            ("before", before),
+            ("after", after)
+        );
     }
 }

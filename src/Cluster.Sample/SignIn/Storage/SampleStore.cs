@@ -18,6 +18,8 @@ internal sealed class SampleStore(StoreAddress store)
         new("sample", 2, _ => SessionTable.CreateTablesSql),
         new("sample", 3, _ => [ProfileRepository.CreateTableSql, SessionTable.CreateDeviceTableSql]),
         new("sample", 4, _ => [DisplayNameSkeletons.CreateTableSql]),
+        new("sample", 5, _ => ["UPDATE sample_credential SET credential = ''"]), // It has copies of password hashes.
+        new("sample", 6, _ => [CreateRetiredTableSql]),
     ];
 
     private const string CreateAccountTableSql =
@@ -26,6 +28,9 @@ internal sealed class SampleStore(StoreAddress store)
         "CREATE TABLE IF NOT EXISTS sample_account"
         + "(name TEXT PRIMARY KEY, skeleton TEXT NOT NULL UNIQUE, password TEXT, "
         + "subject TEXT UNIQUE, is_admin INTEGER NOT NULL)";
+
+    /// <summary>The skeletons of deleted accounts' names. A name is a user's id, so it is never given again.</summary>
+    private const string CreateRetiredTableSql = "CREATE TABLE IF NOT EXISTS sample_retired(skeleton TEXT PRIMARY KEY)";
 
     /// <summary>This table has one row, whose code is empty once it was used.</summary>
     private const string CreateFirstAdminTableSql =

@@ -46,7 +46,7 @@ function actionsOf({ name, admin, locked, hasPassword }) {
     {
       route: 'delete',
       label: t('Delete'),
-      question: t('Delete the account {name}? Unless its data is erased, the next owner of the name gets its rooms.', { name }),
+      question: t('Delete the account {name}? Its messages stay unless you erase its data, and its name stays taken.', { name }),
     },
   ];
   return name === me ? [] : all.filter(action => action !== false);

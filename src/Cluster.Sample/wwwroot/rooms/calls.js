@@ -65,7 +65,7 @@ export async function startCall(store, room, title) {
   tab?.document.body?.append(t('Connecting…'));
   const name = unguessable(title);
   try {
-    await new Conference(store.connection.client, name).schedule();
+    await new Conference(store.connection.client, name).schedule({ lobby: false }); // Only those who have the link know the name.
     if (tab?.closed) return; // The user has given up waiting.
     // Clients that do not know the type show the link. Quotes, previews and screen readers get its label.
     const link = new URL(`conference.html?${new URLSearchParams({ name })}`, location.href).href;

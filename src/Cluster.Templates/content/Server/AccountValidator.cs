@@ -22,7 +22,7 @@ public sealed class AccountValidator(Accounts accounts, IdentityErrorDescriber e
         var isName = name.Length <= 50 && name.EnumerateRunes().Any(Rune.IsLetter) && !name.Contains('@');
         if (!isName || user.UserName!.Length > 100 || Guid.TryParse(name, out _))
             return IdentityResult.Failed(Describer.InvalidUserName(name));
-        if (name == manager.NormalizeName(Assistant.Profile.DisplayName))
+        if (new[] { Assistant.Profile, Lobby.Owner }.Any(bot => name == manager.NormalizeName(bot.DisplayName)))
             return IdentityResult.Failed(Describer.DuplicateUserName(user.UserName));
         return user.Email is { Length: <= 254 } && user.Email.All(character => character is > ' ' and <= '~')
             ? await base.ValidateAsync(manager, user)

@@ -8,6 +8,8 @@ namespace Server;
 /// <summary>The users' accounts, in the same database as the chat.</summary>
 public sealed class Accounts(DbContextOptions<Accounts> options) : IdentityDbContext(options)
 {
+    public DbSet<Registration> Registration => Set<Registration>();
+
     public static void UseClusterDatabase(IServiceProvider services, DbContextOptionsBuilder options)
     {
         var database = services.GetRequiredService<ClusterDatabase>();

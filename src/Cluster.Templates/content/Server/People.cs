@@ -24,7 +24,7 @@ public sealed class People(UserManager<IdentityUser> users, IConfiguration setti
         CancellationToken cancel
     ) =>
         [
-            .. _bots.Where(bot => ids.Contains(bot.Id)),
+            .. _bots.Append(Lobby.Owner).Where(bot => ids.Contains(bot.Id)),
             .. await users
                 .Users.Where(user => ids.Contains(user.Id))
                 .Select(user => new UserProfile(user.Id, user.UserName!))

@@ -34,15 +34,20 @@ return await ClusterHost.RunAsync(args, args =>
         gateway.ListsPublicRooms = true;
     });
     builder.Services.AddClusterWebPush(push => push.ShowsText = true); // Notifies users whose page is closed.
-    builder.Services.AddAkka("chat", akka =>
-        akka.WithClusterReplica(builder.Configuration)
+    builder.Services.AddAkka("chat", akka => akka.WithClusterReplica(builder.Configuration)
             .AddHocon("akka.scheduler.tick-duration = 100ms", HoconAddMode.Prepend) // Remove it for finer timers.
             .WithTablesInClusterSchema()
-            .WithDatabaseSetup(Tables.CreateMissingAsync)
+            .WithDatabaseSetup(
+                async (services, cancel) =>
+                {
+                    await Tables.CreateMissingAsync(services, cancel);
+                    await Registration.PrepareAsync(services, cancel);
+                }
+            )
             .WithPresence()
             .WithChatRooms()
-            .WithConfiguredAssistant(builder.Configuration)
-    );
+            .WithBot(Lobby.Owner.Id)
+            .WithConfiguredAssistant(builder.Configuration));
 
     var app = builder.Build();
     app.UseErrorPages();

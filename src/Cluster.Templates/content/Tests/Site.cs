@@ -7,7 +7,7 @@ using Server;
 namespace Tests;
 
 /// <summary>The whole server in memory, with a temporary database.</summary>
-public sealed class Site : WebApplicationFactory<Accounts>
+public class Site : WebApplicationFactory<Accounts>
 {
     public const string Password = "only for this test";
 
@@ -23,7 +23,7 @@ public sealed class Site : WebApplicationFactory<Accounts>
         return (await browser.PostAsync(path, new FormUrlEncodedContent(form))).EnsureSuccessStatusCode();
     }
 
-    public async Task<HttpClient> RegisterAsync(string name, string email)
+    public async Task<HttpClient> RegisterAsync(string name, string email, string? code = null)
     {
         var browser = CreateClient();
         await SubmitAsync(
@@ -33,6 +33,7 @@ public sealed class Site : WebApplicationFactory<Accounts>
             {
                 name,
                 email,
+                code,
                 Password,
                 repeated = Password,
             }

@@ -30,33 +30,30 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
     private string? _restoredDatabase;
     private string _backup = "";
 
-    public static IEnumerable<string> Names =>
+    public static TheoryData<string> Commands =>
         ["upload", "deletion", "erasure", "move", "move back", "backup", "restore", "put-back"];
-
-    public static TheoryData<string> Commands => [.. Names];
 
     private IEnumerable<RoomFile> All => _files.Select(sent => sent.File);
 
     private string Shelf => Path.Combine(_root.FullName, "shelf");
 
     /// <param name="name">One of <see cref="Commands"/>.</param>
-    /// <param name="eachShape">
-    /// How many operations of each kind are failed. Of those that count each table's rows, two are enough.
-    /// </param>
-    public async Task RunAsync(string name, int eachShape = int.MaxValue)
+    /// <param name="pointsMax">How many operations are failed at most. They are spread evenly.</param>
+    public async Task RunAsync(string name, int pointsMax = int.MaxValue)
     {
         await FillAsync();
         var command = CommandOf(name);
         var clean = new FaultInjector(-1, endsProcess: false, postgres is not null);
         await TryAsync(command, clean);
+        // Of the operations that count each table's rows, two are enough.
         var points = clean
             .Seen.Index()
             .GroupBy(point => FaultInjector.ShapeOf(point.Item))
-            .SelectMany(same =>
-                same.Take(FaultInjector.CountsATable(same.First().Item) ? Math.Min(2, eachShape) : eachShape)
-            )
+            .SelectMany(same => FaultInjector.CountsATable(same.First().Item) ? same.Take(2) : same)
             .ToList();
         Assert.True(points.Count > 3, $"{name} has only {points.Count} operations.");
+        if (points.Count > pointsMax)
+            points = [.. Enumerable.Range(1, pointsMax).Select(i => points[i * points.Count / (pointsMax + 1)])];
         foreach (var (at, _) in points)
         {
             foreach (var endsProcess in (bool[])[false, true])
@@ -317,7 +314,7 @@ internal sealed class FaultSweep(ITestOutputHelper output, PostgresServer? postg
         await _origin.RestartAsync();
         foreach (var (bytes, user) in ((int, string)[])[(1_001, "bob"), (1_002, "ann"), (1_003, "ann")])
             await SendAsync(bytes, user);
-        await _origin.Node.StopAsync();
+        await _origin.StopAsync();
         _backup = await _origin.BackUpAsync();
         _site = SiteOf(_origin.Database, options);
         await _site.SaveAsync();

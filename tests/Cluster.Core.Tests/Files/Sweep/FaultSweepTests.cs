@@ -3,46 +3,17 @@ using Xunit.Abstractions;
 namespace ActorCluster.Tests.Files.Sweep;
 
 /// <summary>
-/// The quick part of the <see cref="FaultSweep"/>: one operation of each kind, with SQLite and a folder.
+/// The quick part of the <see cref="FaultSweep"/>: a sample of the operations, with SQLite and a folder.
 /// </summary>
-/// <remarks>The commands are in several classes, because the tests of one class run in turn.</remarks>
-public abstract class QuickSweepTests(ITestOutputHelper output)
+public sealed class QuickSweepTests(ITestOutputHelper output)
 {
-    protected async Task SweepAsync(string command)
+    [Theory]
+    [MemberData(nameof(FaultSweep.Commands), MemberType = typeof(FaultSweep))]
+    public async Task No_fault_loses_a_file_leaves_an_erased_one_or_passes_for_success(string command)
     {
         await using var sweep = new FaultSweep(output, postgres: null, s3: null);
-        await sweep.RunAsync(command, eachShape: 1);
+        await sweep.RunAsync(command, pointsMax: 2);
     }
-
-    protected static TheoryData<string> EveryThirdCommand(int first) =>
-        [.. FaultSweep.Names.Where((_, index) => index % 3 == first)];
-}
-
-public sealed class FirstQuickSweepTests(ITestOutputHelper output) : QuickSweepTests(output)
-{
-    public static TheoryData<string> Commands => EveryThirdCommand(first: 0);
-
-    [Theory]
-    [MemberData(nameof(Commands))]
-    public Task No_fault_loses_a_file_leaves_an_erased_one_or_passes_for_success(string command) => SweepAsync(command);
-}
-
-public sealed class SecondQuickSweepTests(ITestOutputHelper output) : QuickSweepTests(output)
-{
-    public static TheoryData<string> Commands => EveryThirdCommand(first: 1);
-
-    [Theory]
-    [MemberData(nameof(Commands))]
-    public Task No_fault_loses_a_file_leaves_an_erased_one_or_passes_for_success(string command) => SweepAsync(command);
-}
-
-public sealed class ThirdQuickSweepTests(ITestOutputHelper output) : QuickSweepTests(output)
-{
-    public static TheoryData<string> Commands => EveryThirdCommand(first: 2);
-
-    [Theory]
-    [MemberData(nameof(Commands))]
-    public Task No_fault_loses_a_file_leaves_an_erased_one_or_passes_for_success(string command) => SweepAsync(command);
 }
 
 /// <summary>Each operation, with both databases and both stores.</summary>

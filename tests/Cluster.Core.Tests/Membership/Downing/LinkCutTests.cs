@@ -1,3 +1,4 @@
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
 using Akka.Actor;
@@ -12,22 +13,29 @@ public sealed class LinkCutTests(ITestOutputHelper output)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
     [Fact]
-    public async Task A_connection_that_breaks_is_made_again_and_nobody_goes()
+    public Task A_connection_that_breaks_is_made_again_and_nobody_goes() =>
+        ExpectNobodyGoesAsync(new TestNet(output), peer => new ForceDisassociateExplicitly(
+            peer,
+            DisassociateInfo.Unknown
+        ));
+
+    /// <summary>By default it is given up one second before the decision, which a busy machine can use up.</summary>
+    [Fact]
+    public Task A_connection_that_falls_silent_is_made_again_before_anybody_goes()
     {
-        await using var net = new TestNet(output);
-        var nodes = await net.StartInOrderAsync("ann", "bob");
-        await net.JoinRoomsAsync(nodes[0]);
-
-        var remote = (IRemoteActorRefProvider)((ExtendedActorSystem)nodes[0].System).Provider;
-        await remote.Transport.ManagementCommand(
-            new ForceDisassociate(new Address("akka", "collab", "127.0.0.1", nodes[1].Port))
+        var options = new ClusterOptions { Node = { Link = "127.0.0.1:8091" } };
+        var defaults = AkkaDefaults.For(options);
+        Assert.Equal(
+            TimeSpan.FromSeconds(1),
+            defaults.GetTimeSpan("akka.cluster.failure-detector.acceptable-heartbeat-pause")
+                + options.Downing.StableAfter
+                - defaults.GetTimeSpan("akka.remote.transport-failure-detector.acceptable-heartbeat-pause")
         );
-        await net.NotedAsync("Disassociated");
 
-        foreach (var node in nodes)
-            await net.SayInRoomsAsync(node);
-        await TestNet.ServeAsync(nodes);
-        Assert.Equal(2, nodes.Sum(n => n.Lives));
+        return ExpectNobodyGoesAsync(
+            new TestNet(output) { Settings = (_, node) => node.Downing.StableAfter = Patience },
+            peer => new ForceDisassociate(peer) // Neither side is told.
+        );
     }
 
     [Fact]
@@ -87,5 +95,21 @@ public sealed class LinkCutTests(ITestOutputHelper output)
         await nodes[0].HealAsync(nodes[1]);
         await TestNet.ServeAsync(nodes);
         Assert.Equal(3, nodes.Sum(n => n.Lives));
+    }
+
+    private static async Task ExpectNobodyGoesAsync(TestNet net, Func<Address, object> fault)
+    {
+        await using var _ = net;
+        var nodes = await net.StartInOrderAsync("ann", "bob");
+        await net.JoinRoomsAsync(nodes[0]);
+
+        var remote = (IRemoteActorRefProvider)((ExtendedActorSystem)nodes[0].System).Provider;
+        await remote.Transport.ManagementCommand(fault(new Address("akka", "collab", "127.0.0.1", nodes[1].Port)));
+        await net.NotedAsync("Disassociated");
+
+        foreach (var node in nodes)
+            await net.SayInRoomsAsync(node);
+        await TestNet.ServeAsync(nodes);
+        Assert.Equal(2, nodes.Sum(n => n.Lives));
     }
 }

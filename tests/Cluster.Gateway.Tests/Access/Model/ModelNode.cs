@@ -130,8 +130,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
                     options.Node.Name = "node1";
                     options.Node.Clients = clients;
                     options.Node.Clock = Clock;
-                    options.Inbox.Receipts = options.Inbox.ClientsDeleteRooms = options.Inbox.ReplyNotices = true;
-                    options.Inbox.Reports = options.Inbox.BlocksHide = true;
+                    options.Inbox.Receipts = options.Inbox.ClientsDeleteRooms = true;
+                    options.Inbox.Reports = true;
                     options.Inbox.NoticeDelay = TimeSpan.FromSeconds(5);
                     options.Retention.JournalAge = Retention;
                     options.Limits.AskTimeout = ModelRun.Patience;
@@ -140,7 +140,7 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
                 .WithChatRooms()
                 .WithConferences()
                 .WithEntities("note", new Notes())
-                .WithFeedHandler<FeedRecorder>("events", feed => feed.WithRoomDeletions = true)
+                .WithFeedHandler<FeedRecorder>("events")
                 .WithNoticeHandler<FeedRecorder>("notices", feed => feed.Concurrency = 256)
                 .WithMissedMessageHandler<FeedRecorder>("missed", feed => feed.Concurrency = 256)
         );

@@ -13,9 +13,6 @@ internal sealed partial class TenantPolicy : IRoomPolicy
     /// <summary>By the tag that ends all names of a sequence.</summary>
     public ConcurrentDictionary<string, PolicyModel> Tenants { get; } = [];
 
-    public ValueTask<string?> WhyNotAsync(ClaimsPrincipal user, RoomWish wish, string room) =>
-        AuthorizeAsync(user, wish, room, CancellationToken.None);
-
     public ValueTask<string?> AuthorizeAsync(ClaimsPrincipal user, RoomWish wish, string room, CancellationToken cancel)
     {
         var name = user.Identity!.Name!;

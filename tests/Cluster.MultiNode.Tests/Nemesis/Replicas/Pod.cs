@@ -34,6 +34,7 @@ internal sealed class Pod(RenderedChart chart, NodePlace place, string folder, U
             .. chart.EnvironmentOf(Name, _address, folder),
             "dotnet",
             SampleNode.Assembly,
+            "--TrustThisMachine=true",
             // IPv4 only, because the sample would not trust ?user= from ::ffff:127.77.0.254.
             $"--urls=http://0.0.0.0:{chart.PortOf("http")}",
             $"--Cluster:Node:Clients={service}",

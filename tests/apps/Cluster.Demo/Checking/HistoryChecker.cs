@@ -208,8 +208,11 @@ internal sealed class HistoryChecker
             var (kind, hash) = journal[seq];
             if (kind == RowKind.Unknown)
                 continue; // A gap, which is counted as a loss.
-            if (hash == RowHash.Of(RowKind.Succession, "", "") && journal[seq - 1].Kind == RowKind.Left)
-                continue; // The leave has asked for it.
+            if (
+                hash == RowHash.Of(RowKind.Succession, "", "")
+                && journal[seq - 1].Kind is RowKind.Left or RowKind.Joined
+            )
+                continue; // The leave or the join has asked for it.
             var user = users.Of(hash);
             var asked = claims.Explains(
                 room,

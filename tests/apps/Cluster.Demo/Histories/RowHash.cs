@@ -11,7 +11,7 @@ internal enum RowKind : byte
     Left,
     Message,
 
-    /// <summary>The room names a new owner after the last one has left.</summary>
+    /// <summary>The room corrects a role, after its owner has left or a user has joined.</summary>
     Succession,
 }
 

@@ -343,6 +343,7 @@ internal sealed class NodeSet : IAsyncDisposable
             _sample,
             "--urls",
             address.Clients.GetLeftPart(UriPartial.Authority),
+            "--TrustThisMachine=true",
             "--Cluster:Node:Name",
             address.Name,
             "--Cluster:Node:Link",

@@ -3,9 +3,6 @@ namespace ActorCluster.ChatRooms;
 /// <summary>The settings under <c>Cluster:Inbox</c>. Give every node the same.</summary>
 public sealed class InboxOptions
 {
-    /// <summary>The capability of nodes that know receipts, deleted rooms, shared history and keyed messages.</summary>
-    internal const string Capability = "actorcluster:inbox";
-
     /// <summary>Whether members of a room of up to 20 see how far the others have read.</summary>
     public bool Receipts { get; set; }
 
@@ -13,18 +10,14 @@ public sealed class InboxOptions
     /// Whether a reply counts as a mention of the members who have begun its thread or written in it before.
     /// </summary>
     /// <remarks>
-    /// That covers counts, the list of mentions, notices and missed messages. A webhook needs its own
-    /// <c>ReplyNotices</c> as well.
+    /// That covers counts, the list of mentions, notices and missed messages. A webhook can turn it off for itself.
     /// </remarks>
-    public bool ReplyNotices { get; set; }
+    public bool ReplyNotices { get; set; } = true;
 
     /// <summary>Whether owners and admins may delete rooms through a client.</summary>
     public bool ClientsDeleteRooms { get; set; }
 
-    /// <summary>
-    /// Whether users can report messages and users to moderators and admins. A list then skips deleted messages for a
-    /// room's last message.
-    /// </summary>
+    /// <summary>Whether users can report messages and users to moderators and admins.</summary>
     public bool Reports { get; set; }
 
     /// <summary>
@@ -37,7 +30,7 @@ public sealed class InboxOptions
     /// Whether a block also hides that user's messages in public and private rooms: in the elements and the store, in
     /// unread counts and in last messages. Streams, histories and searches still have them, for clients to leave out.
     /// </summary>
-    public bool BlocksHide { get; set; }
+    public bool BlocksHide { get; set; } = true;
 
     /// <summary>How long a message stays unread before it causes a notice, 1 s to 1 hour.</summary>
     public TimeSpan NoticeDelay { get; set; } = TimeSpan.FromSeconds(30);

@@ -105,4 +105,12 @@ public enum RoomRefusal
 
     /// <summary>The room has 256 messages that are still being streamed, or 200 such messages of this user.</summary>
     TooManyOpen,
+
+    /// <summary>The room has 50 pinned messages.</summary>
+    TooManyPins,
+
+    /// <summary>
+    /// The idempotency key was used for another message, or for one that has been edited or deleted since.
+    /// </summary>
+    IdUsed,
 }

@@ -59,22 +59,6 @@ internal static class ChatNames
         FindError(name, "") is null && NameForm.Normalize(name) is { Length: > 0 } form ? form : null;
 
     /// <summary>
-    /// Converts a room name of the classic engine (the implementation before Akka.NET), which accepted any name. If
-    /// several names have the same normal form, all but the first get their <paramref name="number"/> as a suffix.
-    /// </summary>
-    public static string FromClassicName(string room, int number)
-    {
-        if (NameForm.Normalize(room) is not { Length: > 0 } form)
-            form = "unnamed";
-        if (number == 1)
-            return form;
-        const int SuffixCharacters = 8;
-        var characters = new StringInfo(form);
-        var length = Math.Min(characters.LengthInTextElements, CharactersMax - SuffixCharacters);
-        return $"{characters.SubstringByTextElements(0, length)} ({number})";
-    }
-
-    /// <summary>
     /// Returns whether a text is a valid reaction: a single user-perceived character that would also be valid in a
     /// name.
     /// </summary>

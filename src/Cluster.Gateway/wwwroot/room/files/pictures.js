@@ -26,7 +26,7 @@ let running = 0;
 export function pictureOf(conversation, id) {
   const image = element('img', { alt: '' });
   let retries = 0;
-  // A content security policy may forbid blobs, and an older server has no cacheable URLs. So every other try loads the plain URL.
+  // A content security policy may forbid blobs, so every other try loads the plain URL.
   const load = () => (retries % 2 === 1 ? plainUrlOf(conversation, id).then(url => image.setAttribute('src', url))
     : blobOf(conversation, id).then(blob => show(image, blob))).catch(failed);
   function failed() {

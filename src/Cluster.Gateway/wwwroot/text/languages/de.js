@@ -241,6 +241,7 @@ export default {
   'error Removed': 'Sie wurden entfernt.',
   'error RoomFull': 'Hier ist kein Platz mehr frei.',
   'error TextTooLong': 'Der Text ist zu lang. Eine Nachricht hat höchstens 8.000 Zeichen.',
+  'error TooManyPins': 'Es sind schon 50 Nachrichten angeheftet. Zuerst muss eine gelöst werden.',
   'error TooManyReactions': 'Diese Nachricht hat zu viele Reaktionen.',
   'error Unavailable': 'Der Server ist gerade nicht verfügbar. Versuchen Sie es gleich noch einmal.',
   'error UnknownUser': 'Es gibt keinen Benutzer mit diesem Namen.',

@@ -241,6 +241,7 @@ export default {
   'error Removed': 'On vous a retiré l’accès.',
   'error RoomFull': 'Il n’y a plus de place.',
   'error TextTooLong': 'Le texte est trop long. Un message compte au plus 8 000 caractères.',
+  'error TooManyPins': '50 messages sont déjà épinglés. Il faut d’abord en désépingler un.',
   'error TooManyReactions': 'Ce message a trop de réactions.',
   'error Unavailable': 'Le serveur est indisponible. Réessayez dans un instant.',
   'error UnknownUser': 'Aucun utilisateur ne porte ce nom.',

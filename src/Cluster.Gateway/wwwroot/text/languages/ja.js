@@ -235,6 +235,7 @@ export default {
   'error Removed': '参加者から外されました。',
   'error RoomFull': '定員に達しています。',
   'error TextTooLong': 'テキストが長すぎます。メッセージは8,000文字までです。',
+  'error TooManyPins': 'ピン留めは50件までです。先にどれかのピン留めを外してください。',
   'error TooManyReactions': 'このメッセージのリアクションは上限に達しています。',
   'error Unavailable': '現在サーバーを利用できません。しばらくしてからお試しください。',
   'error UnknownUser': 'その名前のユーザーはいません。',

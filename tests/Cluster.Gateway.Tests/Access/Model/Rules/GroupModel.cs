@@ -77,7 +77,8 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
             return new(Outcome.Accepted, stay.Since);
         var isEmpty = Stays.Count == 0;
         var reclaims = _returnsAsOwner == user && !_ranks.ContainsValue(Owner) && (IsClosed || !isEmpty);
-        if (Kind == "private" && !call.IsAdmin && !reclaims && !Invited.ContainsKey(user))
+        var canBeInvited = _ranks.Any(member => member.Value > Guest && !World.IsBot(member.Key));
+        if (Kind == "private" && !call.IsAdmin && (!reclaims || canBeInvited) && !Invited.ContainsKey(user))
             return "NotInvited";
         if (_banned.Contains(user))
             return "Removed";
@@ -91,8 +92,7 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
         var user = joined.User;
         var isEmpty = Stays.Count == 0;
         var wasGuest = _formerGuests.Remove(user);
-        var isFirstPerson = !World.IsBot(user) && _ranks.Keys.All(World.IsBot);
-        var owns = !_ranks.ContainsValue(Owner) && (isFirstPerson || _returnsAsOwner == user);
+        var owns = !_ranks.ContainsValue(Owner) && _returnsAsOwner == user;
         Enter(
             joined,
             wasGuest ? Guest
@@ -129,7 +129,7 @@ internal sealed class GroupModel(string kind, string name) : ChatModel(kind, nam
             return 0;
         var senior = _ranks.Keys.MinBy(other => (-_ranks[other], Stays[other].Since));
         var heir = _ranks
-            .Keys.Where(other => _ranks[other] > Guest && !World.IsBot(other))
+            .Keys.Where(other => _ranks[other] == Moderator && !World.IsBot(other))
             .MinBy(other => (-_ranks[other], Stays[other].Since));
         if (heir is not null)
             _ranks[heir] = Owner;

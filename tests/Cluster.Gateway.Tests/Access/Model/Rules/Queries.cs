@@ -162,6 +162,7 @@ internal sealed class Queries(World world, Call call)
         new Facts().Require(
             from member in Room.Stays
             where member.Value.ReadTo > member.Value.Since && Room is not ConversationModel { Blockers.Count: > 0 }
+            where !IsBlockedBy(member.Key)
             select $"{member.Key} has read {member.Value.ReadTo}"
         );
 
@@ -218,10 +219,14 @@ internal sealed class Queries(World world, Call call)
         bool IsHidden(Entry message) => room is GroupModel && world.HasBlocked(User, message.User);
     }
 
+    private bool IsBlockedBy(string other) => !call.IsTrusted && world.HasBlocked(other, User);
+
     private Facts Presence(string user)
     {
         var profile = world.Profiles[user];
         var facts = new Facts();
+        if (IsBlockedBy(user))
+            return facts;
         if (profile is { IsOnline: true, IsInvisible: false })
             facts.Require($"{user} is online");
         if (profile is { MayBeOnline: true, IsInvisible: false })

@@ -1,11 +1,18 @@
+using ActorCluster.ChatRooms;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.EntityFrameworkCore;
 
 namespace Server.Pages.Account;
 
 [AllowAnonymous]
-public sealed class RegisterModel(SignInManager<IdentityUser> signIns) : AccountPage(signIns)
+public sealed class RegisterModel(
+    SignInManager<IdentityUser> signIns,
+    Accounts accounts,
+    IChatRooms rooms,
+    IHostEnvironment environment
+) : AccountPage(signIns)
 {
     [BindProperty]
     public string? Name { get; set; }
@@ -13,12 +20,45 @@ public sealed class RegisterModel(SignInManager<IdentityUser> signIns) : Account
     [BindProperty]
     public string? Email { get; set; }
 
+    /// <summary>The code of an invitation or of the first admin, from the link.</summary>
+    [BindProperty(SupportsGet = true)]
+    public string? Code { get; set; }
+
+    public bool IsAdmitted { get; private set; }
+
+    public bool BecomesAdmin { get; private set; }
+
+    public async Task OnGetAsync() => await AdmitAsync();
+
     public async Task<IActionResult> OnPostAsync(string? password, string? repeated)
     {
-        var user = new IdentityUser(AccountRules.Clean(Name)) { Email = AccountRules.Clean(Email) };
-        if (!IsRepeated(password, repeated) || !await TrySaveAsync(Users.CreateAsync(user, password ?? "")))
+        if (!await AdmitAsync() || !IsRepeated(password, repeated))
             return Page();
+        await Lobby.EnsureAsync(rooms);
+        var user = new IdentityUser(AccountRules.Clean(Name)) { Email = AccountRules.Clean(Email) };
+        if (!await TrySaveAsync(Users.CreateAsync(user, password ?? "")))
+            return Page();
+        if (BecomesAdmin)
+        {
+            if (!await TrySaveAsync(Users.AddClaimAsync(user, Registration.AdminRole)))
+                return Page();
+            await accounts.Registration.ExecuteUpdateAsync(set => set.SetProperty(row => row.AdminCode, (string?)null));
+        }
         await SignIns.SignInAsync(user, isPersistent: false);
-        return LocalRedirect("~/");
+        return LocalRedirect(BecomesAdmin ? "~/Account/Invite" : "~/");
+    }
+
+    private async Task<bool> AdmitAsync()
+    {
+        var registration = await accounts.Registration.AsNoTracking().SingleAsync();
+        BecomesAdmin = registration.MakesAdmin(Code);
+        IsAdmitted = BecomesAdmin || registration.Invites(Code) || registration.AdmitsAnybody(environment);
+        if (!IsAdmitted)
+            Problems.Add(
+                registration.AdminCode is not null ? "This server has no admin yet. Its log has the link for the first."
+                : Code is null ? "You need an invitation to register. Ask an admin for the link."
+                : "This link is no longer valid. Ask an admin for a new one."
+            );
+        return IsAdmitted;
     }
 }

@@ -1,9 +1,0 @@
-namespace Promise;
-
-/// <summary>A folder that goes with its program.</summary>
-internal sealed class Scratch : IDisposable
-{
-    public string Folder { get; } = Directory.CreateTempSubdirectory("promise-").FullName;
-
-    public void Dispose() => Directory.Delete(Folder, recursive: true);
-}

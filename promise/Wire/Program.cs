@@ -1,1 +1,0 @@
-foreach (var line in WireSamples.LinesOf(args[0])) Console.WriteLine(line);

@@ -1,3 +1,0 @@
-// The chat page shows a room's details in the SDK's panel.
-
-export { Details as About } from './room/details/details.js';

@@ -1,0 +1,20 @@
+using Microsoft.Extensions.Logging;
+
+namespace ActorCluster.Tests.Upgrades;
+
+/// <summary>Keeps what is logged.</summary>
+internal sealed class LogLines : List<string>, ILogger
+{
+    public IDisposable? BeginScope<TState>(TState state)
+        where TState : notnull => null;
+
+    public bool IsEnabled(LogLevel logLevel) => true;
+
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    ) => Add(formatter(state, exception));
+}

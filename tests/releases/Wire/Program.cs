@@ -1,0 +1,2 @@
+foreach (var line in WireSamples.LinesOf(args[0]))
+    Console.WriteLine(line);
