@@ -96,9 +96,12 @@ internal sealed class ModelRounds(IList<AITool>? tools)
     public string? JudgeRound(bool needsFinishReason)
     {
         if (_error is not null)
-            return _error.ErrorCode == RefusalCode
-                ? "The model refused to answer."
-                : $"The model reported the error '{_error.ErrorCode}'.";
+            return _error.ErrorCode switch
+            {
+                RefusalCode => "The model refused to answer.",
+                null => "The model reported an error in its stream.",
+                var code => $"The model reported the error '{code}'.",
+            };
         if (_finishReason is { } reason && s_cutShort.Contains(reason))
             return $"The model stopped with the finish reason {reason}.";
         if (_finishReason is null && needsFinishReason)
@@ -106,26 +109,17 @@ internal sealed class ModelRounds(IList<AITool>? tools)
         return _hasMalformedCall ? "The model called a tool with arguments that cannot be read." : null;
     }
 
-    /// <summary>Anthropic's client reports some unfinished turns as <c>stop</c>. Its raw update has the reason.</summary>
     private static ChatFinishReason? FinishReasonOf(ChatResponseUpdate update) =>
-        update is { FinishReason: not null, RawRepresentation: { } raw }
-        && raw.GetType().GetProperty("Json")?.GetValue(raw) is JsonElement { ValueKind: JsonValueKind.Object } json
-        && json.TryGetProperty("delta", out var delta)
-        && delta.TryGetProperty("stop_reason", out var given)
-        && given.ToString() is { Length: > 0 } reason
-        && s_cutShort.Contains(new(reason))
+        RawUpdates.StopReasonOf(update) is { } reason && s_cutShort.Contains(new(reason))
             ? new(reason)
             : update.FinishReason;
 
-    /// <summary>
-    /// OpenAI's client for chat completions has a streamed refusal only in its raw update, whose type this package does
-    /// not reference.
-    /// </summary>
-    private static IList<AIContent> ContentsOf(ChatResponseUpdate update) =>
-        update.RawRepresentation is { } raw
-        && raw.GetType().GetProperty("RefusalUpdate")?.GetValue(raw) is string { Length: > 0 } refusal
-            ? [new ErrorContent(refusal) { ErrorCode = RefusalCode }]
-            : update.Contents;
+    private static IList<AIContent> ContentsOf(ChatResponseUpdate update)
+    {
+        if (RawUpdates.RefusalOf(update) is { } refusal)
+            return [new ErrorContent(refusal) { ErrorCode = RefusalCode }];
+        return RawUpdates.HasError(update) ? [new ErrorContent("")] : update.Contents;
+    }
 
     /// <summary>
     /// Some servers send no arguments as an empty text, which fails to parse too. For a tool with parameters, that

@@ -141,7 +141,7 @@ internal static class InboxPages
         await page.Keyboard.PressAsync("Escape");
         await eve.DeleteAsync(RoomAddress.Direct("agent"), direct);
         await eve.Inbox.DeleteRoomAsync(ticket);
-        await Expect(page.Locator("[part=preview]")).ToHaveTextAsync(["This message was deleted."]);
+        await Expect(page.Locator("[part=preview]")).ToHaveTextAsync([""]);
         await Expect(page.Locator("[part=message]")).ToHaveCountAsync(0);
         await page.CloseAsync();
         Console.WriteLine("the list follows invitations, messages, mutes and deletions");

@@ -311,6 +311,31 @@ const cases = {
     await shows(otherTab, ({ rooms }) => rooms[0].unread === 0);
   },
 
+  async 'the last message of a room is never a deleted one for long'({ bob, key, entry }) {
+    await bob.say(key, 'stays');
+    const { seq } = await bob.say(key, 'goes');
+    await until('it is the last', () => entry().last?.text === 'goes');
+    await bob.delete(key, seq);
+    await until('the one before is the last', () => entry().last?.text === 'stays');
+  },
+
+  async 'a user who turns invisible offline does not appear at the reconnect, and keeps their text'({ ann, bob, store, setOnline }) {
+    const seen = [];
+    bob.onPeople = people => seen.push(...people);
+    await bob.watch([ann]);
+    await store.setStatus('away', 'Lunch');
+    await until('the text is seen', () => seen.at(-1)?.text === 'Lunch');
+    await setOnline(false);
+    await until('ann is offline', () => !seen.at(-1).online, 15000);
+    seen.length = 0;
+    store.setStatus('invisible', null);
+    await setOnline(true);
+    await settled(store);
+    await store.setStatus('busy', null);
+    await until('ann is back', () => seen.at(-1)?.show === 'busy');
+    assert.deepEqual([...new Set(seen.filter(({ online }) => online).map(({ show, text }) => `${show} ${text}`))], ['busy Lunch']);
+  },
+
   async 'a position that was read offline is sent later'({ ann, bob, key, tab, room, stop, setOnline }) {
     const { seq } = await bob.say(key, 'second');
     await shows(room, ({ unread }) => unread === 1);

@@ -156,6 +156,15 @@ template() {
   said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +12, ]] || { echo "$said"; return 1; }
 }
 
+start_postgres() { # on the port link
+  local programs=(/usr/lib/postgresql/*/bin) as_owner=()
+  PATH=${programs[-1]}:$PATH:/usr/sbin
+  mkdir postgres && chmod a+x "$work" || return
+  [ "$(id -u)" != 0 ] || { chown postgres postgres && as_owner=(setpriv --reuid=postgres --regid=postgres --clear-groups); }
+  "${as_owner[@]}" initdb -D postgres -U chat -A trust -E UTF8 --no-sync >log.postgres || return
+  "${as_owner[@]}" postgres -D postgres -h 127.0.0.1 -p "$link" -k '' >log.postgres 2>&1 &
+}
+
 # The published template with the settings of docs/production.md: two nodes on PostgreSQL, behind deploy/nginx.conf under /chat.
 production() {
   # Seed data and braces in the model must outlast the second node's start. The seed takes longer than the driver's default timeout.
@@ -163,12 +172,8 @@ production() {
   model+=' role.Property<string>("Slow").HasDefaultValueSql("pg_sleep(32)::text"); });'
   from_template && sed -i "/base.OnModelCreating/a $model" My.Chat/Server/Accounts.cs || return
   local options=$(sed -n 's#^dotnet publish ../MyChat/Server \(.*\)-o .*#\1#p' "$root/docs/production.md")
-  dotnet publish My.Chat/Server $options -o app -v quiet --nologo && mkdir postgres && chmod a+x "$work" || return
-  local programs=(/usr/lib/postgresql/*/bin) as_owner=() site=https://127.0.0.1:$seed/chat
-  PATH=$PATH:/usr/sbin:${programs[-1]}
-  [ "$(id -u)" != 0 ] || { chown postgres postgres && as_owner=(setpriv --reuid=postgres --regid=postgres --clear-groups); }
-  "${as_owner[@]}" initdb -D postgres -U chat -A trust -E UTF8 --no-sync >log.postgres || return
-  "${as_owner[@]}" postgres -D postgres -h 127.0.0.1 -p "$link" -k '' >log.postgres 2>&1 &
+  dotnet publish My.Chat/Server $options -o app -v quiet --nologo && start_postgres || return
+  local site=https://127.0.0.1:$seed/chat
   openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=127.0.0.1 -keyout site.pem -out site.pem 2>/dev/null || return
   { echo "daemon off; pid nginx.pid; events {} http { access_log off; $(printf '%s_temp_path temp; ' client_body proxy fastcgi uwsgi scgi)"
     sed "s#node1:8080#${one#http://}#; s#node2:8080#${two#http://}#; /node3/d; s#listen 443#listen 127.0.0.1:$seed#; s#/etc/actorcluster#$PWD#" \
@@ -189,6 +194,27 @@ production() {
   grep -qF "$PWD/app/System.Private.CoreLib.dll" "/proc/$first/maps" || { echo "The node uses the machine's .NET."; return 1; }
   answers 302 -w '%{http_code}' -k "$site?$(printf %06000d 0)" || return # Its header is as long as a large cookie.
   on_template "$site" $first SIGKILL && stop $second
+}
+
+# The template's accounts move with a backup from SQLite to PostgreSQL, into the tables that it would have made there.
+moved() {
+  from_template && dotnet publish My.Chat/Server -p:PublishReadyToRun=false -o app -v quiet --nologo && start_postgres || return
+  local tool="dotnet $root/src/Cluster.Cli/$out/actorcluster.dll" url=postgres://chat@127.0.0.1:$link
+  export Cluster__Secret=a-long-random-text
+  run_on() { env "Cluster__Store__$2" app/Server --urls "$one" --Cluster:Data "$1" >"log.$1" 2>&1 & await_start Healthy "$one/health" && stop $!; }
+  schema_of() { pg_dump -s -t 'actorcluster."AspNet"*' -t 'actorcluster."Registration"' "$url/$1" | grep -v restrict | sed 's/character varying([0-9]*)/text/'; }
+  run_on sqlite "Sqlite=$PWD/chat.db" || return
+  node -e 'new (require("node:sqlite").DatabaseSync)("chat.db").exec(process.argv[1])' "
+    INSERT INTO AspNetUsers(Id, UserName, EmailConfirmed, PhoneNumberConfirmed, TwoFactorEnabled, LockoutEnabled, AccessFailedCount, LockoutEnd)
+      VALUES('u1', 'Åsa', 1, 0, 0, 1, 0, '2999-01-01 02:00:00+02:00');
+    INSERT INTO AspNetUserClaims VALUES(7, 'u1', 'http://schemas.microsoft.com/ws/2008/06/identity/claims/role', 'admin');
+    UPDATE Registration SET IsOpen = 1" || return
+  psql "$url/postgres" -c 'CREATE DATABASE moved' -c 'CREATE DATABASE fresh' && $tool backup backups --store sqlite:chat.db || return
+  $tool restore --newest backups --store "postgres:Host=127.0.0.1;Port=$link;Username=chat;Database=moved" || return
+  run_on moved "Postgres=$url/moved" && run_on fresh "Postgres=$url/fresh" && diff <(schema_of fresh) <(schema_of moved) || return
+  ! grep 'no admin yet' log.moved && [ "$(PGOPTIONS=-csearch_path=actorcluster PGTZ=UTC psql -At "$url/moved" -c "
+    SELECT \"UserName\", \"EmailConfirmed\", \"LockoutEnd\", \"IsOpen\", nextval(pg_get_serial_sequence('\"AspNetUserClaims\"', 'Id'))
+    FROM \"AspNetUsers\", \"Registration\"")" = 'Åsa|t|2999-01-01 00:00:00+00|t|8' ]
 }
 
 aspire() {
@@ -367,13 +393,15 @@ report() {
   exit
 }
 
-mkdir readers/{net8,blazor} template production aspire mixed deployment advisories
+mkdir readers/{net8,blazor} template production moved aspire mixed deployment advisories
 check template template "the template's server or its test failed."
 if [ -n "$is_long" ]; then
   finish_checks
   check production production "the published template failed on PostgreSQL behind nginx."
   finish_checks
   [ ! -e said.production ] || grep ' ms$' said.production
+  check moved moved "the template's accounts did not move from SQLite to PostgreSQL."
+  finish_checks
   check aspire aspire "the template's app host failed."
   finish_checks
   check blazor readers/blazor "examples/blazor failed."

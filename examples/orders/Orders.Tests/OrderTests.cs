@@ -25,7 +25,7 @@ public sealed class OrderTests
         _shop.CompleteJob(Effect.Job("charge", "60"), Charge.Approved);
 
         Assert.Empty(await _orders.FindAsync("open/ann"));
-        Assert.Equal([Effect.Post("shop", "Order o1 is paid.")], _shop.Posts);
+        Assert.Equal([Effect.Post(OrderRules.News, "Order o1 is paid.")], _shop.Posts);
         Assert.Equal(8, (await _stock.GetAsync("tea")).State.Available);
     }
 

@@ -1,3 +1,4 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 
 namespace Orders;
@@ -5,6 +6,9 @@ namespace Orders;
 /// <summary>The whole workflow of an order, as pure functions.</summary>
 public sealed class OrderRules : IEntityRules<Order, OrderCommand, OrderEvent>
 {
+    /// <summary>A private room, because every user could read a public one.</summary>
+    public static readonly string News = RoomName.Private("shop");
+
     public Order Initial => new();
 
     public Decision<OrderEvent> Decide(Order order, OrderCommand command, CommandContext context) =>
@@ -43,7 +47,7 @@ public sealed class OrderRules : IEntityRules<Order, OrderCommand, OrderEvent>
         {
             Placed => [Effect.Send("stock", order.Article, new Reserve(order.Count))],
             Reserved => [Effect.Job("charge", $"{order.Total}")],
-            Paid => [Effect.Post("shop", $"Order {context.Id} is paid.")],
+            Paid => [Effect.Post(News, $"Order {context.Id} is paid.")],
             Cancelled { HadStock: true } or ReservedTooLate =>
             [
                 Effect.Send("stock", order.Article, new Release(order.Count)),

@@ -50,9 +50,9 @@ return await ClusterHost.RunAsync(args, args =>
     app.MapGet("/customers/{id}/open", (IOrders orders, string id, string? after) =>
         orders.FindAsync($"open/{id}", after)
     );
-    app.MapPut("/news", (IChatRooms rooms) => rooms.JoinAsync("shop", "clerk"));
+    app.MapPut("/news", (IChatRooms rooms) => rooms.CreateAsync(OrderRules.News, "clerk"));
     app.MapGet("/news", async (IChatRooms rooms) =>
-        (await rooms.HistoryAsync("shop", after: 1)).Select(entry => entry.Text)
+        (await rooms.HistoryAsync(OrderRules.News, after: 1)).Select(entry => entry.Text)
     );
     return app;
 });

@@ -26,7 +26,7 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
 
     public FileProgress Progress { get; init; } = new();
 
-    /// <summary>What the restored database lacks, although its tables are complete.</summary>
+    /// <summary>What the operator must know of the restored database, although its tables are complete.</summary>
     public List<string> Warnings { get; } = [];
 
     /// <summary>
@@ -71,6 +71,8 @@ internal sealed class Restore(Backup backup, StoreAddress store, IReadOnlyList<M
         if (Files is not null)
             await BackupFiles.GuardAsync(() => Files.RunAsync(Progress, cancel)).ConfigureAwait(false);
         cancel.ThrowIfCancellationRequested();
+        if (await LaterErasures.RepeatAsync(store, backup.Manifest.MadeAt).ConfigureAwait(false) is { } note)
+            Warnings.Add(note);
         await RestoreMarker.RemoveAsync(store).ConfigureAwait(false);
         return leftOut;
     }

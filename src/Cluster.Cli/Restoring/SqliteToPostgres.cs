@@ -34,14 +34,16 @@ internal static class SqliteToPostgres
                         .ConfigureAwait(false)
                 )
                 .ConfigureAwait(false);
+        var accounts = await IdentityTables.CreateAsync(source, target).ConfigureAwait(false);
         var leftOut = tables
             .Except(await target.TablesAsync().ConfigureAwait(false))
             .Order(StringComparer.Ordinal)
             .ToList();
         if (leftOut.Find(t => t.StartsWith("ac_", StringComparison.Ordinal)) is { } unknown)
             throw new BackupException($"The table {unknown} belongs to a newer release. Use the tool of that release.");
-        foreach (var table in tables.Except(leftOut))
+        foreach (var table in accounts.Union(tables.Except(leftOut)))
             await CopyAsync(source, target, table).ConfigureAwait(false);
+        await IdentityTables.AdvanceIdsAsync(target, accounts).ConfigureAwait(false);
         var journal = target.Address.Table(JournalSchema.Journal);
         await target
             .Db.RunAsync(
@@ -81,6 +83,8 @@ internal static class SqliteToPostgres
             {
                 if (rows.IsDBNull(i))
                     import.WriteNull();
+                else if (types[i] == typeof(DateTime))
+                    import.Write(rows.GetFieldValue<DateTimeOffset>(i).UtcDateTime);
                 else
                     import.Write(Convert.ChangeType(rows.GetValue(i), types[i], null));
             }

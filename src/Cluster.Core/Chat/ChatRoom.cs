@@ -408,7 +408,11 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
             : _kind == RoomKind.Private && command is JoinCommand;
         if (needsInvitation)
             return RoomRefusal.NotInvited;
-        var created = new CreatedEvent(command.User) { IsOwned = !isDirect };
+        var created = new CreatedEvent(command.User)
+        {
+            IsOwned = !isDirect,
+            IsByServer = command is JoinCommand { IsByServer: true } or CreateCommand { IsByServer: true },
+        };
         if (command is not CreateCommand create)
             return new(created) { Then = Succession.AfterCreationBy(command.User, created.IsOwned) };
         created = created with { Type = create.Type, Data = create.Data, SharesHistory = create.SharesHistory };

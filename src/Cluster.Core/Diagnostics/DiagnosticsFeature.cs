@@ -56,7 +56,6 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
             context.Log
         )
         {
-            LoggedWarnings = context.SettingWarnings,
             OnlyReports = !node.OwnsCluster,
         };
         return _diagnostics.StartAsync();

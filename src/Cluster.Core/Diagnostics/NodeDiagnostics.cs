@@ -55,9 +55,6 @@ internal sealed class NodeDiagnostics(
     private ImmutableArray<Finding> _findings = [];
     private ImmutableArray<Finding> _storedFindings = [];
 
-    /// <summary>Warnings about settings that were logged at the start.</summary>
-    public IReadOnlyList<string> LoggedWarnings { get; init; } = [];
-
     /// <summary>
     /// True if the application configures Akka.Cluster itself, instead of calling <c>WithClusterNode</c>. Then only
     /// ActorCluster's own regions are checked, and no node is restarted or downed.
@@ -130,16 +127,8 @@ internal sealed class NodeDiagnostics(
             if (membership.StoreError is null && !StoreErrors.IsOutage(cause))
                 log.DiagnosticsSkipped(cause.Message);
         }
-        var logged = Finding.Warnings(Codes.Configuration, LoggedWarnings).ToList();
-        ImmutableArray<Finding> nodeFindings =
-        [
-            .. WriteFindings,
-            .. regionFindings,
-            .. tasks.Findings,
-            .. warnings(),
-            .. logged,
-        ];
-        foreach (var finding in _databaseFindings.Concat(nodeFindings).Except(_findings).Except(logged))
+        ImmutableArray<Finding> nodeFindings = [.. WriteFindings, .. regionFindings, .. tasks.Findings, .. warnings()];
+        foreach (var finding in _databaseFindings.Concat(nodeFindings).Except(_findings))
             log.FindingReported(finding.IsFault ? LogLevel.Error : LogLevel.Warning, finding.Text);
         _findings = [.. _databaseFindings, .. nodeFindings];
         if (_findings.SequenceEqual(_storedFindings))

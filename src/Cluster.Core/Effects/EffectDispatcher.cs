@@ -46,6 +46,7 @@ internal sealed class EffectDispatcher
         _journal = journal;
         _table = new EffectTable(journal.Address);
         _rows = new EffectRows(journal.Address);
+        Dropped = new DroppedEffects(journal.Address);
         _placement = placement;
         _handover = handover;
         _log = new EffectLog(log);
@@ -56,7 +57,7 @@ internal sealed class EffectDispatcher
     /// <summary>The warning about the oldest stuck effect. It is public, so it names only kinds.</summary>
     public string? Warning { get; private set; }
 
-    public DroppedEffects Dropped { get; } = new();
+    public DroppedEffects Dropped { get; }
 
     public void Wake(string lane) =>
         _queues.GetValueOrDefault(EffectAddress.GroupOf(EffectAddress.ReceiverIn(lane)), _otherLanes).Wake(lane);
@@ -73,6 +74,7 @@ internal sealed class EffectDispatcher
                 Wake(lane);
         }
 
+        await Dropped.RefreshAsync(_rows.Reader).ConfigureAwait(false);
         if (_sweptTo.Length == 0)
             Warning = lanes.Count == 0 ? null : await ReadWarningAsync().ConfigureAwait(false);
         _sweptTo = lanes.Count == EffectRows.LanesPerSweep ? lanes[^1].Lane : "";
@@ -119,8 +121,7 @@ internal sealed class EffectDispatcher
             {
                 if (!_placement.DeliversNow(effect))
                     return false;
-                await DeliverAsync(effect).ConfigureAwait(false);
-                return effect.HasMore;
+                return await DeliverAsync(effect).ConfigureAwait(false) && effect.HasMore;
             }
             catch (Exception cause)
             {
@@ -137,19 +138,27 @@ internal sealed class EffectDispatcher
         return false;
     }
 
-    private async Task DeliverAsync(WaitingEffect effect)
+    /// <summary>Returns false if the effect waits for its room.</summary>
+    private async Task<bool> DeliverAsync(WaitingEffect effect)
     {
         // The lane runs in the context of whoever woke it, which must not become the effect's parent.
         Activity.Current = null;
         using var span = Spans.HasListeners ? StartSpan(effect) : null;
         if (await _handover.AttemptAsync(effect).ConfigureAwait(false) is not { } outcome)
-            return;
+            return true;
+        if (ReferenceEquals(outcome, RoomWait.Pending))
+        {
+            await WriteAsync(_rows.AwaitRoom(effect)).ConfigureAwait(false);
+            return false;
+        }
+
         var claim = effect.Claim;
         await WriteAsync(_table.Settle(claim, outcome)).ConfigureAwait(false);
         if (claim.WantsOutcome)
             Wake(EffectAddress.Reverse(claim.Lane));
         else if (outcome.Rejection is { } reason)
-            Drop(effect, reason);
+            await DropAsync(effect, reason).ConfigureAwait(false);
+        return true;
     }
 
     private static Activity? StartSpan(WaitingEffect effect) =>
@@ -161,13 +170,13 @@ internal sealed class EffectDispatcher
             effect.Body.Trace ?? ""
         );
 
-    private void Drop(WaitingEffect effect, string reason)
+    private async Task DropAsync(WaitingEffect effect, string reason)
     {
         _log.Rejected(effect, reason);
         if (DroppedEffects.LostWorkOf(effect, reason) is not { } lost)
             return;
         _log.Dropped(lost);
-        Dropped.Add(lost);
+        await WriteAsync(Dropped.Add(lost)).ConfigureAwait(false);
     }
 
     private Task WriteAsync(StoreStatement statement) =>

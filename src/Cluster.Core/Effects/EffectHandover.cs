@@ -13,10 +13,12 @@ internal sealed class EffectHandover(
     EntityKindsFeature kinds,
     IChatHost chat,
     MessageFilters? filters,
-    Task<JobIntake> jobs
+    Task<JobIntake> jobs,
+    TimeSpan roomAwaitedMax
 )
 {
     private readonly TrustedCalls _rooms = new(chat);
+    private readonly RoomWait _wait = new(chat, roomAwaitedMax);
     private readonly CommandDispatcher _messages = new(chat) { Filters = filters };
     private readonly StoredEntities _stored = new(kinds.Journal);
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
@@ -24,7 +26,7 @@ internal sealed class EffectHandover(
     /// <summary>
     /// Returns the outcome with which the caller must end the effect. Returns null if the receiver's own commit has
     /// ended it, or if it is the outcome of a job that has not ended. A rejection changes nothing in the receiver, so
-    /// it may be decided again until the caller has stored it.
+    /// it may be decided again until the caller has stored it. <see cref="RoomWait.Pending"/> ends nothing.
     /// </summary>
     /// <exception cref="CallFailedException">There was no reply.</exception>
     /// <exception cref="InvalidDataException">The receiver or the sender's rules cannot handle it.</exception>
@@ -137,9 +139,14 @@ internal sealed class EffectHandover(
         }
         catch (ArgumentException)
         {
-            return new(nameof(RoomRefusal.NotInRoom)); // No room can have that name.
+            return RoomWait.NoRoom; // No room can have that name.
         }
 
+        if (
+            effect.RoomAwaitedFor is { } waited
+            && await _wait.CheckAsync(room, waited).ConfigureAwait(false) is { } end
+        )
+            return end;
         var body = effect.Body;
         var say = new SayCommand("", body.Text!)
         {
@@ -149,6 +156,8 @@ internal sealed class EffectHandover(
         };
         var request = new RoomRequest(room, say, effect.Place.CommandId);
         var (reply, rejection) = await _messages.DispatchAsync(new Caller(""), request).ConfigureAwait(false);
+        if (rejection is null && reply.Refusal == RoomRefusal.NotInRoom && effect.RoomAwaitedFor is null)
+            return await _wait.CheckAsync(room, TimeSpan.Zero).ConfigureAwait(false) ?? RoomWait.Pending;
         return rejection switch
         {
             null => new(reply.Refusal == RoomRefusal.None ? null : $"{reply.Refusal}"),

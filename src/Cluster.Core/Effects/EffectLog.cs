@@ -78,8 +78,8 @@ internal sealed partial class EffectLog(ILogger log)
     [LoggerMessage(
         2383,
         LogLevel.Warning,
-        "A message from {Sender} to {Receiver} was dropped, because that room does not exist. "
-            + "Join or create a room before an effect posts to it."
+        "A message from {Sender} to {Receiver} was dropped, because that room does not exist, "
+            + "or a client has made it meanwhile. Join or create a room before an effect posts to it."
     )]
     private static partial void RoomMissing(ILogger log, string sender, string receiver);
 }

@@ -27,6 +27,9 @@ internal sealed record WaitingEffect(
 
     public bool IsDue { get; init; }
 
+    /// <summary>How long a message has waited for its room to be created; null if it has not found it missing.</summary>
+    public TimeSpan? RoomAwaitedFor { get; init; }
+
     /// <summary>Whether the lane has further rows.</summary>
     public bool HasMore { get; init; }
 }
@@ -48,32 +51,35 @@ internal sealed class EffectRows
 {
     public const int LanesPerSweep = 2_000;
 
+    private const string AwaitsRoom = "Its room does not exist yet.";
+
     private readonly StoreAddress _store;
-    private readonly StoreReader _reader;
     private readonly string _table;
     private readonly QueryBatcher<WaitingEffect?> _heads;
 
     public EffectRows(StoreAddress store)
     {
         _store = store;
-        _reader = new StoreReader(store, connectionsMax: 2);
+        Reader = new StoreReader(store, connectionsMax: 2);
         _table = store.Table(EffectTable.Name);
         var heads = $"SELECT {Columns}, k.slot FROM {store.Sql.KeyRows} k {FirstOf("k.id", rows: 2)}";
         _heads = new(async keys =>
         {
             var found = new WaitingEffect?[keys.Count];
             var query = new StoreStatement(heads, store.Sql.Keys(keys)) { IsLookup = true, ForcesIndex = true };
-            var rows = await _reader.ReadAsync(query, row => (row.GetInt64(11), Read(row))).ConfigureAwait(false);
+            var rows = await Reader.ReadAsync(query, row => (row.GetInt64(12), Read(row))).ConfigureAwait(false);
             foreach (var (slot, effect) in rows)
                 found[slot] = found[slot] is { } other ? Earlier(effect, other) with { HasMore = true } : effect;
             return found;
         });
     }
 
+    public StoreReader Reader { get; }
+
     private string Columns =>
         $"""
             e.lane, e.number, e.id, e.chain, e.length, e.sender, e.receiver, e.body, e.outcome, e.attempts,
-            e.due <= {_store.Sql.NowMs}
+            e.due <= {_store.Sql.NowMs}, CASE WHEN e.cause = '{AwaitsRoom}' THEN {_store.Sql.NowMs} - e.since END
             """;
 
     /// <summary>Returns the first row of a lane; null if it is empty. Concurrent calls share a query.</summary>
@@ -109,7 +115,7 @@ internal sealed class EffectRows
     /// a stuck effect cost nothing.
     /// </summary>
     public Task<List<(string Lane, string Receiver, bool IsDue)>> LanesAfterAsync(string after) =>
-        _reader.ReadAsync(
+        Reader.ReadAsync(
             new(
                 $"""
                 WITH RECURSIVE lanes(name, place) AS (
@@ -129,7 +135,7 @@ internal sealed class EffectRows
         );
 
     public Task<List<(string Id, string Sender, string Receiver)>> OldestStuckAsync() =>
-        _reader.ReadAsync(
+        Reader.ReadAsync(
             new(
                 $"""
                 SELECT id, sender, receiver FROM {_table}
@@ -147,6 +153,16 @@ internal sealed class EffectRows
             WHERE {EffectTable.IsClaimed}
             """,
             [.. EffectTable.KeyOf(effect.Place), ("cause", cause), ("pause", (long)pause.TotalMilliseconds)]
+        );
+
+    /// <summary>Begins the wait of a message for its room, and that of the messages behind it.</summary>
+    public StoreStatement AwaitRoom(WaitingEffect effect) =>
+        new(
+            $"""
+            UPDATE {_table} SET cause = '{AwaitsRoom}', since = {_store.Sql.NowMs}, attempts = 0
+            WHERE lane = @lane AND cause <> '{AwaitsRoom}'
+            """,
+            ("lane", effect.Place.Lane)
         );
 
     /// <summary>Makes an effect due now. It begins a new chain, so that an operator can let a long one go on.</summary>
@@ -168,6 +184,7 @@ internal sealed class EffectRows
         {
             Attempts = row.GetInt32(9),
             IsDue = row.GetBoolean(10),
+            RoomAwaitedFor = row.IsDBNull(11) ? null : TimeSpan.FromMilliseconds(row.GetInt64(11)),
         };
     }
 

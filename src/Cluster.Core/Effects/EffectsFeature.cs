@@ -7,6 +7,7 @@ using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
+using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Effects;
@@ -20,6 +21,8 @@ internal sealed class EffectsFeature(
     JobsFeature jobs
 ) : NodeFeature
 {
+    public static readonly IReadOnlyList<Migration> Tables = [new("dropped-effects", 1, DroppedEffects.Statements)];
+
     private const int ExpectedMax = 10_000;
 
     private static readonly TimeSpan s_sweepEvery = TimeSpan.FromSeconds(1);
@@ -32,6 +35,8 @@ internal sealed class EffectsFeature(
     private EffectPlacement? _placement;
     private volatile EffectDispatcher? _dispatcher;
     private int _expected;
+
+    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override IEnumerable<Finding?> Warnings =>
         [
@@ -46,7 +51,13 @@ internal sealed class EffectsFeature(
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
-        var handover = new EffectHandover(kinds, rooms, context.Services.GetService<MessageFilters>(), jobs.Intake);
+        var handover = new EffectHandover(
+            kinds,
+            rooms,
+            context.Services.GetService<MessageFilters>(),
+            jobs.Intake,
+            node.Times.RoomAwaitedMax
+        );
         var dispatcher = _dispatcher = new(JournalStore.Of(context.System), _placement!, handover, context.Log);
         kinds.Rows.EffectCommitted += dispatcher.Wake;
         if (kinds.Kinds.Any(kind => kind.OutcomeBuild is not null))

@@ -1,4 +1,4 @@
-using ActorCluster.Diagnosis;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
@@ -24,18 +24,14 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
 
     public override IReadOnlyList<Migration> Migrations => Tables;
 
-    public override IEnumerable<Finding?> Warnings
+    public override void Configure(NodeContext context)
     {
-        get
-        {
-            const string Key = $"{JournalSetup.Journal}.replay-filter.mode";
-            if (node.System?.Settings.Config.GetString(Key, "off") is not (null or "off") and var mode)
-                yield return Finding.Warning(
-                    Codes.Configuration,
-                    $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that "
-                        + "returns to a node. Set it to off."
-                );
-        }
+        const string Key = $"{JournalSetup.Journal}.replay-filter.mode";
+        if (context.System.Settings.Config.GetString(Key, "off") is not "off" and var mode)
+            throw new ClusterStartException(
+                $"{Key} is '{mode}', which drops acknowledged events of a persistent actor that "
+                    + "returns to a node. Set it to off."
+            );
     }
 
     public override Task BeforeJoiningAsync(NodeContext context)

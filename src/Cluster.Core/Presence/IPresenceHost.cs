@@ -18,7 +18,7 @@ internal interface IPresenceHost
     /// <summary>Sets a user's status, which is durable when the task completes.</summary>
     /// <returns>Always true.</returns>
     /// <exception cref="CallFailedException">No reply arrived in time. The status may have been set.</exception>
-    Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, bool keepsShow);
+    Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, StatusParts keeps);
 
     /// <summary>Replaces the users whom a listener watches. An empty list unsubscribes the listener.</summary>
     void Watch(IPresenceListener listener, IReadOnlyList<string> users);

@@ -123,11 +123,15 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             case SetStatus command when _applied.Covers(command.Id):
                 Sender.Tell(new PresenceReply(command.Number, []));
                 break;
-            case SetStatus { KeepsShow: true } when !_isLoaded:
+            case SetStatus { Keeps: not StatusParts.None } when !_isLoaded:
                 break; // The caller retries.
             case SetStatus command:
                 var before = _statuses.GetValueOrDefault(command.User, StoredStatus.Default);
-                var status = before with { Show = command.KeepsShow ? before.Show : command.Show, Text = command.Text };
+                var status = before with
+                {
+                    Show = command.Keeps.HasFlag(StatusParts.Show) ? before.Show : command.Show,
+                    Text = command.Keeps.HasFlag(StatusParts.Text) ? before.Text : command.Text,
+                };
 
                 // To others, a user who becomes invisible appears to go offline now.
                 if (status.Show == Availability.Invisible && before.Show != Availability.Invisible)

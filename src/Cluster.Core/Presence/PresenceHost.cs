@@ -93,10 +93,15 @@ internal sealed class PresenceHost : IPresenceHost
         ];
     }
 
-    public async Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, bool keepsShow)
+    public async Task<bool> SetPresenceAsync(
+        string user,
+        Availability show,
+        string text,
+        CommandId id,
+        StatusParts keeps
+    )
     {
-        await SendAsync(CreateSetStatus(user, show, text) with { Id = id, KeepsShow = keepsShow })
-            .ConfigureAwait(false);
+        await SendAsync(CreateSetStatus(user, show, text) with { Id = id, Keeps = keeps }).ConfigureAwait(false);
         return true;
     }
 

@@ -31,6 +31,14 @@ internal sealed record PresenceAnnouncement(
 /// <summary>Requests the presence of users. <c>Number</c> correlates the reply.</summary>
 internal sealed record PresenceLookup(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
 
+[Flags]
+internal enum StatusParts
+{
+    None = 0,
+    Show = 1,
+    Text = 2,
+}
+
 /// <summary>Sets a user's status. The bucket replies once the status is on stable storage.</summary>
 internal sealed record SetStatus(string Bucket, long Number, string User, Availability Show, string Text)
     : IPresenceMessage
@@ -40,8 +48,8 @@ internal sealed record SetStatus(string Bucket, long Number, string User, Availa
     /// </summary>
     public bool Erases { get; init; }
 
-    /// <summary>Whether only the text changes.</summary>
-    public bool KeepsShow { get; init; }
+    /// <summary>What stays as it is stored, because another device may have changed it.</summary>
+    public StatusParts Keeps { get; init; }
 
     /// <summary>The id by which a client's retry is recognized; the default for none.</summary>
     public CommandId Id { get; init; }

@@ -40,7 +40,8 @@ internal static class PresenceWire
                 Show = (int)message.Show,
                 Text = message.Text,
                 Erases = message.Erases,
-                KeepsShow = message.KeepsShow,
+                KeepsShow = message.Keeps.HasFlag(StatusParts.Show),
+                KeepsText = message.Keeps.HasFlag(StatusParts.Text),
                 ClientHigh = ClientWire.High(message.Id.Client),
                 ClientLow = ClientWire.Low(message.Id.Client),
                 ClientSeq = message.Id.Sequence,
@@ -48,7 +49,7 @@ internal static class PresenceWire
             wire => new SetStatus(wire.Bucket, wire.Number, wire.User, (Availability)wire.Show, wire.Text)
             {
                 Erases = wire.Erases,
-                KeepsShow = wire.KeepsShow,
+                Keeps = (wire.KeepsShow ? StatusParts.Show : default) | (wire.KeepsText ? StatusParts.Text : default),
                 Id = new CommandId(ClientWire.Client(wire.ClientHigh, wire.ClientLow), wire.ClientSeq),
             }
         ),

@@ -241,6 +241,24 @@ internal sealed class ReportStore(NodeState node, Func<long, string, IEnumerable
                 .ConfigureAwait(false)
         ).ToDictionary();
 
+    /// <summary>Returns whether a report of this age is open, and its room has no moderator but its subject.</summary>
+    public async Task<bool> HasUnmoderatedAsync(TimeSpan age) =>
+        await _reader
+            .ReadAsync(
+                new(
+                    $"""
+                    SELECT id FROM {_reports} r WHERE decision = 0 AND at < @due AND NOT EXISTS (
+                        SELECT 1 FROM {_members} m
+                        WHERE m.room = r.room AND m.user_name <> r.user_name AND {Moderates("m")})
+                    LIMIT 1
+                    """,
+                    ("due", Now - (long)age.TotalMilliseconds)
+                ),
+                row => row.GetInt64(0)
+            )
+            .ConfigureAwait(false)
+            is [_];
+
     public Task<List<string>> ModeratorsAsync(IEnumerable<string> rooms) =>
         _reader.ReadAsync(
             new(

@@ -1,6 +1,7 @@
 using ActorCluster.Background;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Diagnosis;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
@@ -20,9 +21,14 @@ internal sealed class ReportsFeature : NodeFeature
     private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_trimEvery = TimeSpan.FromHours(1);
 
+    private static readonly TimeSpan s_unseenAfter = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_checkEvery = TimeSpan.FromSeconds(20);
+
     private readonly NodeState _node;
     private readonly InboxOptions _options;
     private DateTimeOffset _trimmedAt;
+    private DateTimeOffset _checkedAt;
+    private volatile bool _hasUnseen;
 
     public ReportsFeature(NodeState node, ChatHost host, RoomJournal journal, ReportEvents events)
     {
@@ -46,6 +52,19 @@ internal sealed class ReportsFeature : NodeFeature
     /// <summary>Limits the requests that read all that a user has written.</summary>
     public SemaphoreSlim Searches { get; } = new(2);
 
+    public override IEnumerable<Finding?> Warnings =>
+        [
+            Finding.Warning(
+                Codes.ReportsUnseen,
+                _hasUnseen && RunsHere
+                    ? "A report has been open for over an hour, and only an admin can see it: it is about a direct "
+                        + "conversation, or a room without another moderator. Appoint an admin, and let them decide it."
+                    : null
+            ),
+        ];
+
+    private bool RunsHere => _node.IsSelf(TaskPlacement.OldestWith(_node, Capability));
+
     public override void Configure(NodeContext context)
     {
         _node.Capabilities.Add(Capability);
@@ -60,7 +79,7 @@ internal sealed class ReportsFeature : NodeFeature
         context.Run(
             new(TaskNames.Reports, "Decisions are not carried out, and reports do not expire", period, StepAsync)
             {
-                ShouldRunHere = () => _node.IsSelf(TaskPlacement.OldestWith(_node, Capability)),
+                ShouldRunHere = () => RunsHere,
                 FirstAfter = _options.Reports ? null : TimeSpan.FromMinutes(1),
                 RetryMax = TimeSpan.FromSeconds(2),
                 StepMax = TimeSpan.FromHours(1),
@@ -77,6 +96,12 @@ internal sealed class ReportsFeature : NodeFeature
         {
             await Store.TrimAsync(_options.ReportAge).ConfigureAwait(false);
             _trimmedAt = _node.Clock.GetUtcNow();
+        }
+
+        if (_options.Reports && !Events.HasReceivers && _node.Clock.GetUtcNow() - _checkedAt >= s_checkEvery)
+        {
+            _hasUnseen = await Store.HasUnmoderatedAsync(s_unseenAfter).ConfigureAwait(false);
+            _checkedAt = _node.Clock.GetUtcNow();
         }
 
         var unfinished = await Store.UnfinishedAsync(s_grace).ConfigureAwait(false);

@@ -18,10 +18,9 @@ internal static class AkkaConflicts
     private const string SeedNodes = OwnClusterFeature.SeedNodes;
 
     /// <summary>
-    /// Overrides the conflicting settings, and returns warnings. Call it when the node is added, and again after the
-    /// application's last call.
+    /// Overrides the conflicting settings. Call it when the node is added, and again after the application's last call.
     /// </summary>
-    public static IEnumerable<string> Resolve(AkkaConfigurationBuilder akka)
+    public static void Resolve(AkkaConfigurationBuilder akka)
     {
         // WithRemoting selects the remote provider, which takes precedence over the cluster provider in our HOCON.
         if (akka.ActorRefProvider is not { HasValue: true, Value: ProviderSelection.Custom })
@@ -29,14 +28,10 @@ internal static class AkkaConflicts
         var present = akka.Configuration.GetOrElse(Config.Empty);
         if (HiddenShardingSettings(present) is { Length: > 0 } overrides)
             akka.AddHocon(overrides, HoconAddMode.Prepend);
-        if (!present.HasPath(SeedNodes) || present.GetStringList(SeedNodes).Count == 0)
-            return [];
-        akka.AddHocon($"{SeedNodes} = []", HoconAddMode.Prepend);
-        return
-        [
-            $"{SeedNodes} is ignored: nodes find each other through the database, "
-                + "and a first seed node would form a second cluster. Remove it.",
-        ];
+
+        // Akka.NET would contact the seed nodes before the node can reject them.
+        if (present.HasPath(SeedNodes) && present.GetStringList(SeedNodes).Count > 0)
+            akka.AddHocon($"{SeedNodes} = [], {OwnClusterFeature.HadSeedNodes} = on", HoconAddMode.Prepend);
     }
 
     /// <summary>

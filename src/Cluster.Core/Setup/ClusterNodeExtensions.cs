@@ -82,7 +82,7 @@ public static class ClusterNodeExtensions
             ClusterSecret.GetOrCreate(options.Secrets),
             knownStore
         ));
-        node.SettingWarnings.AddRange(AkkaConflicts.Resolve(akka));
+        AkkaConflicts.Resolve(akka);
         akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Routes);
         CoreFeatures.Add(akka, node, new OptionsFeature(state, options, section.Path) { Imported = imported.Keys });
         return akka.WithActors(async (system, _) => await node.Stages.StartAsync(system).ConfigureAwait(false));

@@ -2,6 +2,7 @@ using ActorCluster.Admin;
 using ActorCluster.Backups;
 using ActorCluster.Conferences;
 using ActorCluster.Diagnostics;
+using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
 using ActorCluster.History;
@@ -36,6 +37,7 @@ internal static class ClusterSchema
         .. UsageFeature.Tables,
         .. FeedFeature.Tables,
         .. EntityKindsFeature.Tables,
+        .. EffectsFeature.Tables,
         .. TaskReportFeature.Tables,
         .. ConditionsFeature.Tables,
         .. HistoryFeature.Tables,

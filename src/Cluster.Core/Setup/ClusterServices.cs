@@ -185,7 +185,7 @@ public static class ClusterServices
             services.GetRequiredService<PublicAddress>().Set(services.Options().PublicUri);
             if (!_node.State.OwnsCluster)
                 return Task.CompletedTask;
-            _node.SettingWarnings.AddRange(AkkaConflicts.Resolve(akka));
+            AkkaConflicts.Resolve(akka);
             return _startOrder.StartingAsync(cancellationToken);
         }
 

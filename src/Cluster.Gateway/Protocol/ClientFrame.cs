@@ -24,6 +24,9 @@ internal abstract record ClientFrame
         /// True if the client understands the <c>read</c> frame, which reports a changed read position.
         /// </summary>
         public bool WantsReads { get; init; }
+
+        /// <summary>True if a <c>status</c> command follows that makes the user invisible.</summary>
+        public bool BecomesInvisible { get; init; }
     }
 
     /// <summary>
@@ -198,6 +201,7 @@ internal abstract record ClientFrame
         )
         {
             WantsReads = root.TryGetProperty("reads", out var reads) && reads.ValueKind == JsonValueKind.True,
+            BecomesInvisible = root.TryGetProperty("invisible", out var hides) && hides.ValueKind == JsonValueKind.True,
         };
     }
 

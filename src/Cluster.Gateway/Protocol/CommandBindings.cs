@@ -230,8 +230,7 @@ internal static class CommandBindings
         [CommandNames.Renew] = new(AddressRequirement.None),
         [CommandNames.Status] = new UnorderedBinding<Nothing>(
             AddressRequirement.None,
-            (_, frame) =>
-                new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? "") { KeepsShow = frame.Fields.KeepsShow },
+            (_, frame) => new StatusRequest(frame.Fields.Show!.Value, frame.Text ?? "") { Keeps = frame.Fields.Keeps },
             describeMissing: frame =>
                 frame.Fields.Show is null ? "a show: available, away, busy, doNotDisturb or invisible" : null
         ),

@@ -424,11 +424,11 @@ internal static class CommandNames
 
     /// <summary>
     /// Unordered. Sets the user's status on all devices until it is changed. With <c>keepShow</c>, only the text
-    /// changes.
+    /// changes, and with <c>keepText</c> only the availability.
     /// </summary>
     /// <value>
     /// <c>show</c> (<c>available</c>, <c>away</c>, <c>busy</c>, <c>doNotDisturb</c> or <c>invisible</c>); optional
-    /// <c>text</c> (up to 100 characters) and <c>"keepShow":true</c>.
+    /// <c>text</c> (up to 100 characters), <c>"keepShow":true</c> and <c>"keepText":true</c>.
     /// </value>
     public const string Status = "status";
 

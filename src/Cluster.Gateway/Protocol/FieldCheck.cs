@@ -63,7 +63,7 @@ internal sealed class FieldCheck
         [CommandNames.Attach] = ["name", "bytes"],
         [CommandNames.Rooms] = ["after", "withLast"],
         [CommandNames.Users] = ["users", "text", "limit"],
-        [CommandNames.Status] = ["show", "text", "keepShow"],
+        [CommandNames.Status] = ["show", "text", "keepShow", "keepText"],
         [CommandNames.Schedule] = s_plan,
         [CommandNames.Reschedule] = ["starts"],
         [CommandNames.GuestLink] = ["until"],
@@ -176,7 +176,8 @@ internal sealed class FieldCheck
                     or "delete"
                     or "ban"
                     or "remove"
-                    or "keepShow",
+                    or "keepShow"
+                    or "keepText",
                 not JsonValueKind.True
             ) when IsSet(name) => $"{name} must be true or false.",
             ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>

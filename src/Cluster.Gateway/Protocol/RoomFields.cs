@@ -109,7 +109,7 @@ internal sealed record RoomFields
     public Availability? Show { get; init; }
 
     /// <summary>For <c>status</c>: true to change only the text.</summary>
-    public bool KeepsShow { get; init; }
+    public StatusParts Keeps { get; init; }
 
     /// <summary>For <c>focus</c>: true to get the typing of all rooms again.</summary>
     public bool OnAllRooms { get; init; }
@@ -182,7 +182,7 @@ internal sealed record RoomFields
             Newest = Number("newest", -1, ref error),
             Before = Number("before", 0, ref error),
             Piece = Number("piece", 0, ref error),
-            KeepsShow = Flag("keepShow"),
+            Keeps = (Flag("keepShow") ? StatusParts.Show : default) | (Flag("keepText") ? StatusParts.Text : default),
             OnAllRooms = Flag("allRooms"),
             SharesHistory = Flag("sharedHistory"),
             WithLast = Flag("withLast"),

@@ -34,6 +34,17 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// </summary>
     private ImmutableHashSet<string> _erased = [];
 
+    private PinnedNames _pinned = PinnedNames.None;
+
+    public PinnedNames Pinned
+    {
+        get => Volatile.Read(ref _pinned);
+        set => Volatile.Write(ref _pinned, value);
+    }
+
+    /// <summary>Is called when a name has been added to <see cref="Pinned"/>.</summary>
+    public Action? OnPinned { get; init; }
+
     /// <summary>
     /// Records that a user was erased. From then on, the directory is asked before each message to that user.
     /// </summary>
@@ -75,7 +86,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         var name = RoomKey.NameOf(room);
         if (!(await directory!.ResolveAsync(caller, [name]).ConfigureAwait(false)).TryGetValue(name, out var id))
             return false;
-        if (id != name && await HasConversationWithAsync(name).ConfigureAwait(false))
+        if (Pinned.Contradicts(name, id) || (id != name && await HasConversationWithAsync(name).ConfigureAwait(false)))
             return false;
         if (_partners.Count < PartnersMax)
             ImmutableInterlocked.TryAdd(ref _partners, name, id);
@@ -84,6 +95,8 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
                 CallFailure.Faulted,
                 $"This connection has reached its limit of {PartnersMax} user names; use their ids, or reconnect."
             );
+        if (ImmutableInterlocked.Update(ref _pinned, pinned => pinned.With(name, id)))
+            OnPinned?.Invoke();
         return true;
     }
 

@@ -422,8 +422,8 @@ export class ClusterClient {
   status(
     show: Availability,
     text?: string,
-    /** `keepShow` changes only the text. */
-    options?: { keepShow?: boolean },
+    /** `keepShow` changes only the text, and `keepText` only the availability. */
+    options?: { keepShow?: boolean; keepText?: boolean },
   ): Promise<Sequenced>;
 
   /** One of the application's entities. This sends nothing. */

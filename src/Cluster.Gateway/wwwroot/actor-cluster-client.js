@@ -277,7 +277,9 @@ export class ClusterClient {
   presence(users) { return this.#run('presence', '', { users }); }
 
   /** Whether the user wants to be spoken to: available, away, busy, doNotDisturb or invisible, with a line of text, on all of his devices. */
-  status(show, text = '', { keepShow = false } = {}) { return this.#run('status', '', { show, text, ...(keepShow && { keepShow }) }); }
+  status(show, text = '', { keepShow = false, keepText = false } = {}) {
+    return this.#run('status', '', { show, text, ...(keepShow && { keepShow }), ...(keepText && { keepText }) });
+  }
 
   /** Watches these people and no others, 1,000 at most; to be repeated after each 'connected'. */
   watch(users) { return this.#run('watch', '', { users }); }

@@ -103,14 +103,14 @@ class HostList {
  * A connection's life is nextHost, opened, received…, lost, with a tick each second; an attempt that fails skips the middle.
  */
 export class ClientSession {
-  constructor({ hosts, connectTimeoutMs = 2000, connectRoundsMax = 8, reads = false, ...options }) {
+  constructor({ hosts, connectTimeoutMs = 2000, connectRoundsMax = 8, reads = false, queued = () => [], ...options }) {
     this.hosts = new HostList(hosts, connectTimeoutMs);
     this.commands = new CommandWindow(options);
     this.rooms = new RoomStreams(this.commands, options);
     this.entities = new EntityStreams(this.commands);
     Object.assign(this, { connectRoundsMax, phase: 'down', token: null, fatalCode: '', welcomedNow: false, welcomedAt: 0 });
     Object.assign(this, { spreadMs: 0, wasWelcomed: false, clientId: '', node: '', user: '', failOvers: 0 });
-    Object.assign(this, { expiresInMs: null, lastBye: null, usesEarlierToken: false, reads });
+    Object.assign(this, { expiresInMs: null, lastBye: null, usesEarlierToken: false, reads, queued });
   }
 
   get isUp() { return this.phase === 'up'; }
@@ -125,7 +125,9 @@ export class ClientSession {
   opened(effects) {
     this.phase = 'hello';
     const token = this.token !== null && { token: this.token };
-    effects.push({ send: { op: 'hello', v: 1, ...token, ...(this.reads && { reads: true }), rooms: this.rooms.cursors() } });
+    const hides = ({ kind, fields }) => kind === 'status' && fields.show === 'invisible' && !fields.keepShow;
+    const invisible = [...this.commands.unanswered, ...this.commands.waiting, ...this.queued()].some(hides) && { invisible: true };
+    effects.push({ send: { op: 'hello', v: 1, ...token, ...invisible, ...(this.reads && { reads: true }), rooms: this.rooms.cursors() } });
   }
 
   lost(reason, nowMs, effects) {

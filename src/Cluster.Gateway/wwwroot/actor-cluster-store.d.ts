@@ -324,7 +324,8 @@ export interface ChatStore {
    * Its name is the `prefix`, such as a tenant's `acme.` of at most 41 characters, and random ones.
    */
   readonly createRoom: (options: { title: string; topic?: string; sharedHistory?: boolean; prefix?: string }) => Room;
-  readonly setStatus: (show: Availability, text?: string) => Outcome;
+  /** With the text `null`, the stored text stays. */
+  readonly setStatus: (show: Availability, text?: string | null) => Outcome;
   /** Removes an act from the queue. If the server may have it already, a message is deleted, and another act takes effect. */
   readonly cancel: (id: string) => void;
   /** Queues a rejected act again. */

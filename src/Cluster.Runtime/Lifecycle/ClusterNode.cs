@@ -29,7 +29,7 @@ internal sealed class ClusterNode
         Controllers = new ControllerRegistry(settings, state.Store.IsPostgres);
         Membership = createMembership(Controllers);
         _features = [Membership, new ControllersFeature(state, Controllers)];
-        Stages = new NodeStages(state, Membership, _features, SettingWarnings, Migrations);
+        Stages = new NodeStages(state, Membership, _features, Migrations);
     }
 
     public NodeState State { get; }
@@ -48,9 +48,6 @@ internal sealed class ClusterNode
     public MembershipFeature Membership { get; }
 
     public NodeStages Stages { get; }
-
-    /// <summary>Warnings about settings that do not apply in this mode. They are logged at the start.</summary>
-    public List<string> SettingWarnings { get; } = [];
 
     /// <summary>
     /// The migrations of the application's own tables, which are applied after those of the features.

@@ -17,10 +17,10 @@ namespace ActorCluster.Lifecycle;
 internal static class ExistingCluster
 {
     /// <summary>
-    /// The settings of discovery, transport and downing. They are ignored here, because the application configures
+    /// The settings of discovery, transport and downing. They are rejected here, because the application configures
     /// those.
     /// </summary>
-    private static readonly string[] s_ignoredKeys =
+    private static readonly string[] s_managedKeys =
     [
         "Node:Link",
         "Node:LinkHost",
@@ -57,18 +57,18 @@ internal static class ExistingCluster
             options.Store = JournalDatabase.Find(config);
         options.Downing = new DowningOptions();
         var errors = bindErrors.IsEmpty ? bindErrors.AddRange(options.Validate()) : bindErrors;
+        errors = errors.AddRange(
+            from key in s_managedKeys
+            where section.GetSection(key).Exists()
+            select $"{section.Path}:{key} has no effect: "
+                + "the application runs this cluster, with its own Akka.NET settings. Remove it."
+        );
         if (!errors.IsEmpty)
             throw new ClusterStartException(string.Join('\n', errors));
 
         var state = new NodeState(options, ownsCluster: false);
         var node = ClusterNode.Add(akka, state, section, _ => new ExistingClusterFeature(state));
         node.SharesSettings = isShared;
-        node.SettingWarnings.AddRange(
-            from key in s_ignoredKeys
-            where section.GetSection(key).Exists()
-            select $"{section.Path}:{key} is ignored: "
-                + "the application runs this cluster, with its own Akka.NET settings. Remove it."
-        );
 
         // The startup action runs after all of the application's actors and shard regions have started. It does not
         // await the node's start, which waits for cluster membership: the application may form its cluster only after

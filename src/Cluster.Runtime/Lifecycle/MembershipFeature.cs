@@ -98,6 +98,9 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
         HasSharedSettings = true;
 
         LiveSettings WithOwn(LiveSettings settings) =>
-            settings.WithJoinedNode(membership.Snapshot.Cluster, membership.Self.Name, own);
+            settings.WithJoinedNode(membership.Snapshot.Cluster, membership.Self.Name, own, IsAnnounced);
+
+        bool IsAnnounced(string entry) =>
+            membership.Snapshot.Incarnations.Any(other => other.State != IncarnationState.Down && other.Has(entry));
     }
 }

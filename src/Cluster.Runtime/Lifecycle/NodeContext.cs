@@ -25,9 +25,6 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     /// <summary>Cancelled when the application stops.</summary>
     public required CancellationToken Stopping { get; init; }
 
-    /// <summary>Warnings about settings that were logged at the start.</summary>
-    public required IReadOnlyList<string> SettingWarnings { get; init; }
-
     /// <summary>The current warnings of all features.</summary>
     public required Func<IEnumerable<Finding>> Warnings { get; init; }
 

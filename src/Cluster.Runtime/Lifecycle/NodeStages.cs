@@ -22,7 +22,6 @@ internal sealed class NodeStages
     private readonly NodeState _node;
     private readonly MembershipFeature _membership;
     private readonly IReadOnlyList<NodeFeature> _features;
-    private readonly IReadOnlyList<string> _settingWarnings;
     private readonly IReadOnlyList<Migration> _applicationMigrations;
     private readonly Lazy<Task> _stoppedServing;
     private readonly Lazy<Task> _stopped;
@@ -33,14 +32,12 @@ internal sealed class NodeStages
         NodeState node,
         MembershipFeature membership,
         IReadOnlyList<NodeFeature> features,
-        IReadOnlyList<string> settingWarnings,
         IReadOnlyList<Migration> applicationMigrations
     )
     {
         _node = node;
         _membership = membership;
         _features = features;
-        _settingWarnings = settingWarnings;
         _applicationMigrations = applicationMigrations;
         _stoppedServing = new(() =>
             Task.WhenAll([
@@ -70,23 +67,14 @@ internal sealed class NodeStages
         )
         {
             Stopping = _host?.ApplicationStopping ?? CancellationToken.None,
-            SettingWarnings = _settingWarnings,
             Warnings = () => Warnings,
             Restart = Restart,
         };
         if (_node.Store.IsPostgres)
             _node.Store.Postgres.Login.CallbackFailed = _context.Log.PasswordCallbackFailed;
         ThreadPoolGuard.Start();
-        try
-        {
-            foreach (var feature in _features)
-                feature.Configure(_context);
-        }
-        finally
-        {
-            foreach (var warning in _settingWarnings)
-                _context.Log.SettingWarning(warning);
-        }
+        foreach (var feature in _features)
+            feature.Configure(_context);
     }
 
     /// <summary>

@@ -19,6 +19,9 @@ internal sealed class OwnClusterFeature : MembershipFeature
 {
     public const string SeedNodes = "akka.cluster.seed-nodes";
 
+    /// <summary>The key that is set if the application's seed nodes were kept from Akka.NET.</summary>
+    public const string HadSeedNodes = "actorcluster.had-seed-nodes";
+
     private readonly ControllerRegistry _controllers;
     private readonly ClusterSecret _secret;
 
@@ -61,11 +64,13 @@ internal sealed class OwnClusterFeature : MembershipFeature
     public override void Configure(NodeContext context)
     {
         var config = context.System.Settings.Config;
-        if (config.GetStringList(SeedNodes).Count > 0)
+        if (config.HasPath(HadSeedNodes) || config.GetStringList(SeedNodes).Count > 0)
             throw new ClusterStartException(
                 $"{SeedNodes} is set, which can form a second cluster. "
                     + "Remove it: nodes find each other through the database."
             );
+        if (SettingsChecks.MistakesIn(config).ToList() is [_, ..] mistakes)
+            throw new ClusterStartException(string.Join('\n', mistakes));
         if (Routes.Transport is null || config.GetStringList("akka.remote.enabled-transports").Count > 1)
         {
             throw new ClusterStartException(

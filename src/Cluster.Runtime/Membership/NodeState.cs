@@ -195,5 +195,8 @@ internal sealed class NodeState : INodeView
         && membership.IsReachable(incarnation);
 
     /// <summary>Creates the row with which this node registers in the membership table.</summary>
-    public Incarnation NewRow(Cluster cluster) => Incarnation.Create(cluster, Name).With(Options, Capabilities);
+    public Incarnation NewRow(Cluster cluster) =>
+        Incarnation
+            .Create(cluster, Name)
+            .With(Options, [.. Capabilities, .. LiveSettings.EntriesFor(LiveOptions.FromConfiguration(Options))]);
 }

@@ -51,6 +51,9 @@ internal sealed record NodeTimes
     /// <summary>How long the database may be unavailable before the incarnation ends; zero for no limit.</summary>
     public TimeSpan StoreOutageMax { get; init; }
 
+    /// <summary>How long an effect's message waits for the application to create its room.</summary>
+    public TimeSpan RoomAwaitedMax { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>The time between two runs of the diagnostics.</summary>
     public TimeSpan DiagnosticsInterval { get; init; } = TimeSpan.FromSeconds(10);
 

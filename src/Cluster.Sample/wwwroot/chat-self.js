@@ -23,7 +23,7 @@ export class OwnStatus {
       const said = { show: $('status').value, text: $('doing').value.trim() };
       const keepShow = target === $('doing'); // This page may not know yet that another device has made the user invisible.
       if (!keepShow) this.#show(said);
-      attempt(() => reported(store, store.actsIn('').status({ ...said, keepShow: keepShow || undefined })));
+      attempt(() => reported(store, store.actsIn('').status({ ...said, ...(keepShow ? { keepShow } : { keepText: true }) })));
     });
     $('own-status').addEventListener('submit', event => {
       event.preventDefault();

@@ -113,6 +113,25 @@ public sealed class OperatorTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_rolling_restart_applies_a_changed_runtime_setting_and_its_removal()
+    {
+        var size = 5;
+        await using var net = new TestNet(output)
+        {
+            Settings = (_, options) => options.Jobs.ControllerRequestSize = size,
+        };
+        var nodes = (await net.StartInOrderAsync("ann", "bob")).ToArray();
+
+        foreach (var (next, index, expected) in new[] { (9, 1, 9), (0, 0, 9), (0, 1, 0) })
+        {
+            size = next;
+            await nodes[index].StopAsync();
+            await (nodes[index] = net.Start(nodes[index].Name)).ServesWithAsync(nodes[1 - index]);
+            Assert.Equal(expected, nodes[index].Node.Membership!.Snapshot.Live.Options.Jobs.ControllerRequestSize);
+        }
+    }
+
+    [Fact]
     public async Task A_node_that_cannot_obey_is_refused_with_the_difference_until_the_tool_takes_that_back()
     {
         await using var net = new TestNet(output)
@@ -133,8 +152,9 @@ public sealed class OperatorTests(ITestOutputHelper output)
             (int?)(await ToolTests.JsonAsync("settings", "reset", "jobs:colour", "--store", net.Store))["version"]
         );
         var bob = (await net.StartInOrderAsync("bob"))[0];
-        Assert.Equal(Affinity.User, bob.Get<IGatewayNode>().Affinity);
-        Assert.Equal(new("Cluster:Affinity", "Ip", "User"), Assert.Single(bob.Status.Settings.Differences));
+        Assert.Equal(Affinity.Ip, bob.Get<IGatewayNode>().Affinity);
+        await TestNet.UntilAsync("ann follows", () => ann.Get<IGatewayNode>().Affinity == Affinity.Ip);
+        Assert.Equal(new("Cluster:Affinity", "User", "Ip"), Assert.Single(ann.Status.Settings.Differences));
 
         Assert.Contains(
             "left for clients",

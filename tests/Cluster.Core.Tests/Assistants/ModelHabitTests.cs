@@ -33,6 +33,7 @@ public sealed class ModelHabitTests(ITestOutputHelper output)
     private static readonly (string Script, string Text, string Cause)[] s_ofOpenAi =
     [
         ("half", "", "arguments"),
+        ("Half error stop", "Half", "an error in its stream"),
         ("bare/Yes stop", "Yes", ""),
         ("call content_filter", "", "content_filter"),
         ("refuse stop", "I cannot.", "refused"),

@@ -121,6 +121,39 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         }
     }
 
+    [Theory]
+    [InlineData(true, StreamState.Interrupted, "so far")]
+    [InlineData(false, StreamState.Complete, "")]
+    public async Task An_attempt_that_fails_before_its_first_text_keeps_the_earlier_one(
+        bool fails,
+        StreamState state,
+        string text
+    )
+    {
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        using var cancel = new CancellationTokenSource();
+        var options = new StreamOptions { Once = Guid.NewGuid(), Attempt = 1 };
+        var (first, seq) = await BeginAsync(node.Rooms, "job", options, cancel.Token);
+        await SendAsync("so far");
+        var drafts = node.Get<ActorCluster.Rooms.RoomsFeature>().Journal.Drafts;
+        await TestCluster.UntilAsync<bool>(
+            "the text is stored",
+            async () => await drafts.FindAsync("job", seq, "bot") is [{ Text: "so far" }],
+            isStored => isStored
+        );
+        await cancel.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+        _pieces.Writer.Complete(fails ? new IOException("gone") : null);
+
+        var failure = await Record.ExceptionAsync(() =>
+            node.Rooms.StreamAsync("job", "bot", _pieces.Reader.ReadAllAsync(), options with { Attempt = 2 })
+        );
+
+        var ended = await node.Rooms.WatchMessageAsync("job", seq).LastAsync();
+        Assert.Equal((fails, state, text), (failure is IOException, ended.Stream, ended.Text));
+    }
+
     [Fact]
     public async Task A_source_that_throws_or_a_cancelled_call_interrupts_and_a_later_attempt_takes_over()
     {

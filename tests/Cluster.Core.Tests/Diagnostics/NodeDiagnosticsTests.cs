@@ -6,7 +6,6 @@ using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Testing;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
-using Akka.Hosting;
 using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Diagnostics;
@@ -108,16 +107,11 @@ public sealed class NodeDiagnosticsTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            With = akka =>
-                akka.AddHocon("akka.persistence.journal.actorcluster.replay-filter.mode = warn", HoconAddMode.Prepend),
             Settings = (_, o) => (o.Downing.Strategy, o.Downing.QuorumSize) = ("static-quorum", 2),
         };
         var ann = (await net.StartInOrderAsync("ann"))[0];
         Assert.Equal(
-            [
-                (false, "Cluster:Downing:QuorumSize"),
-                (false, "akka.persistence.journal.actorcluster.replay-filter.mode"),
-            ],
+            [(false, "Cluster:Downing:QuorumSize")],
             ann.Status.Findings.Select(f => (f.IsFault, f.Text.Split(' ')[0]))
         );
     }

@@ -20,6 +20,7 @@ public abstract class AgentNodes : IAsyncLifetime
         {
             With = akka => With((HasAgents ? akka.WithEntities("agent", Rules) : akka).WithJob<Shout>("shout")),
             Services = (_, services) => Services(services),
+            Times = times => times with { RoomAwaitedMax = RoomAwaitedMax },
             Settings = (_, options) =>
             {
                 options.Node.Clock = Clock;
@@ -31,6 +32,8 @@ public abstract class AgentNodes : IAsyncLifetime
     protected string? Database { get; set; }
 
     protected IEntityRules<Agent, Say, Say> Rules { get; set; } = new Agents();
+
+    protected TimeSpan RoomAwaitedMax { get; set; } = TimeSpan.FromMilliseconds(100);
 
     protected bool HasAgents { get; set; } = true;
 

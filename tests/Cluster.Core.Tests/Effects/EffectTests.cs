@@ -3,6 +3,7 @@ using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
@@ -169,7 +170,13 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         await Node.Rooms.JoinAsync("lobby", "eve");
         await SendAsync("b", new("first"));
         var kinds = Node.Get<EntityKindsFeature>();
-        var handover = new EffectHandover(kinds, Node.Get<IChatHost>(), null, Node.Get<JobsFeature>().Intake);
+        var handover = new EffectHandover(
+            kinds,
+            Node.Get<IChatHost>(),
+            null,
+            Node.Get<JobsFeature>().Intake,
+            TimeSpan.Zero
+        );
 
         await Assert.ThrowsAsync<CallFailedException>(() => RepeatAsync(Effect.Send("agent", "b", new Say("again"))));
         await Assert.ThrowsAsync<CallFailedException>(() => RepeatAsync(Effect.Post("lobby", "again")));
@@ -323,6 +330,43 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         await HearsAsync("c", "other:Skipped:");
         await StuckAsync("answering each other for ever");
         Assert.InRange(Count("ac_effect"), 1, 100);
+    }
+
+    [Fact]
+    public async Task A_message_waits_for_a_room_of_the_server_but_not_for_a_clients_or_a_deleted_one()
+    {
+        (Rules, RoomAwaitedMax) = (new AskingAgents(), TimeSpan.FromHours(1));
+        await StartAsync();
+        await Node.Rooms.CreateAsync("deleted", "ann");
+        await Node.Rooms.DeleteRoomAsync("deleted", "ann");
+        await SendAsync("a", new("", "room late 1", "room late 2", "room taken 3", "room taken 4", "room deleted 5"));
+        await HearsAsync("a", "5:NotInRoom:");
+        await TestCluster.UntilAsync("they wait", () => Count("ac_effect WHERE cause LIKE 'Its room%'") == 4);
+
+        await Node.Rooms.JoinAsync("late", "ann");
+        await Node.Get<IChatHost>().ExecuteAsync("taken", new JoinCommand("eve"), new CommandIds().Next(), 0);
+        await DeliveredAsync();
+
+        Assert.Equal(["1::", "2::", "3:NotInRoom:", "4:NotInRoom:", "5:NotInRoom:"], (await HeardAsync("a")).Order());
+        Assert.Equal(["1", "2"], (await Node.Rooms.HistoryAsync("late", after: 1)).Select(entry => entry.Text));
+        Assert.Empty(await Node.Rooms.HistoryAsync("taken", after: 1));
+    }
+
+    [Fact]
+    public async Task The_warning_about_a_dropped_message_outlasts_a_restart()
+    {
+        await StartAsync();
+        await SendAsync("a", new("", "room nowhere hello"));
+        await TestCluster.UntilAsync("it is stored", () => Count("ac_effect_dropped") == 1);
+
+        await Node.StopAsync();
+        await StartAsync();
+
+        await TestCluster.UntilAsync(
+            "the node warns",
+            () => string.Concat(Node.Get<EffectsFeature>().Warnings.Select(warning => warning?.Subject)),
+            subjects => subjects == "agent to room"
+        );
     }
 
     [Fact]

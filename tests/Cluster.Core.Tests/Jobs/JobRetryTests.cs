@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorCluster.Admin;
 using ActorCluster.Common;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
@@ -205,6 +206,47 @@ public sealed class JobRetryTests(ITestOutputHelper output)
             Assert.Equal(JobState.Done, (await jobs.WaitAsync(id))!.State);
         Assert.Equal((1_000, 1_000), (_provider.Sent.Count, _provider.Sent.Distinct().Count()));
         output.WriteLine($"All 1,000 were done after {watch.Elapsed.TotalSeconds:0} s.");
+    }
+
+    [Fact]
+    [Trait("Duration", "long")] // A condition closes a minute after its cause.
+    public async Task By_default_jobs_outlast_an_hour_without_their_provider_and_the_operator_is_told_twice()
+    {
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.WithJob<Mail>("mail"),
+            Services = (_, services) => services.AddSingleton(_provider),
+        };
+        var ann = (await net.StartInOrderAsync("ann"))[0];
+        using var store = new Storage.TestStore(ann.Node.Store);
+        var jobs = ann.Get<IJobs>();
+        _provider.IsAway = true;
+        var ids = await Task.WhenAll(Enumerable.Range(0, 100).Select(i => jobs.SubmitAsync("mail", $"{i}")));
+
+        // Each real second stands for a minute: the jobs are due that much sooner.
+        for (var minute = 0; minute < 60 || _provider.Sent.Count < ids.Length; minute++)
+        {
+            Assert.InRange(minute, 0, 90);
+            _provider.IsAway = minute < 60;
+            store.Execute("UPDATE ac_job SET since = since - 59000 WHERE state = 'Queued'");
+            await Task.Delay(TimeSpan.FromSeconds(1));
+        }
+
+        foreach (var id in ids)
+            Assert.Equal(JobState.Done, (await jobs.WaitAsync(id))!.State);
+        const string Open = "SELECT count(*) FROM ac_condition WHERE closed_at = 0";
+        await TestCluster.UntilAsync(
+            "it closes",
+            () => store.Execute(Open),
+            open => open is 0L,
+            TimeSpan.FromMinutes(3)
+        );
+        var events = (await ann.Get<IOperator>().ViewAsync("events", AdminArguments.Empty))["events"]!.AsArray();
+        output.WriteLine($"{events}");
+        Assert.Equal(
+            ["Closed jobs-failing", "Warning jobs-failing"],
+            events.Where(row => $"{row!["kind"]}" == "condition").Select(row => $"{row!["text"]}".Split(':', ',')[0])
+        );
     }
 
     private TestNet NewNet(JobKindOptions coded, JobKindOptions? configured = null) =>

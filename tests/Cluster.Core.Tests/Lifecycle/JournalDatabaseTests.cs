@@ -91,13 +91,7 @@ public sealed class JournalDatabaseTests
     public void Settings_are_checked_and_those_of_our_own_cluster_are_warned_of()
     {
         var akka = Clustered()
-            .WithClusterStore(
-                ExistingClusterTests.Section(
-                    ("Store:Sqlite", "chat.db"),
-                    ("Node:Link", "10.0.0.1:1"),
-                    ("Limts:Connections", "5")
-                )
-            );
+            .WithClusterStore(ExistingClusterTests.Section(("Store:Sqlite", "chat.db"), ("Limts:Connections", "5")));
 
         Assert.StartsWith(
             "Cluster:Limts is not a known setting",
@@ -105,8 +99,15 @@ public sealed class JournalDatabaseTests
             StringComparison.Ordinal
         );
         Assert.StartsWith(
-            "Cluster:Node:Link is ignored",
-            Assert.Single(ClusterNode.GetOrAdd(akka).SettingWarnings),
+            "Cluster:Node:Link has no effect",
+            Assert
+                .Throws<ClusterStartException>(() =>
+                    Clustered()
+                        .WithClusterStore(
+                            ExistingClusterTests.Section(("Store:Sqlite", "chat.db"), ("Node:Link", "10.0.0.1:1"))
+                        )
+                )
+                .Message,
             StringComparison.Ordinal
         );
     }

@@ -6,7 +6,6 @@ using ActorCluster.Tests.Feed;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
-using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit.Abstractions;
@@ -97,7 +96,7 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
         );
         await using var net = new TestNet(output)
         {
-            With = akka => akka.AddHocon($"{JournalSetup.Journal}.replay-filter.mode = warn", HoconAddMode.Prepend),
+            Settings = (_, options) => options.Downing.Role = "nobody",
             Times = times => times with { DiagnosticsInterval = TimeSpan.FromMilliseconds(100) },
         };
         net.Start("ann", $"{server.ConnectionString};Search Path={_schema}");
@@ -108,7 +107,7 @@ public sealed class LogicalReplicationTests(PostgresServer server, ITestOutputHe
 
         await TestCluster.UntilAsync(
             "the warning is stored",
-            () => server.Execute($"SELECT count(*) FROM {_schema}.ac_finding WHERE said LIKE '%replay-filter%'"),
+            () => server.Execute($"SELECT count(*) FROM {_schema}.ac_finding WHERE said LIKE '%Downing:Role%'"),
             found => found is 1L
         );
     }

@@ -544,7 +544,7 @@ internal static class WireSamples
                 new EntityEvents("/auction/lot", [new JsonItem(229, 230, s_notedJson, "ann")]),
             ]
         ),
-        new SetStatus("b9", 231, "ann", Availability.Away, "text") { KeepsShow = true, Id = s_id },
+        new SetStatus("b9", 231, "ann", Availability.Away, "text") { Keeps = StatusParts.Show, Id = s_id },
         new PresenceBatch([.. Of54aa57a.OfType<PresenceAnnouncement>(), .. Of54aa57a.OfType<PresenceWatch>()]),
     ];
 

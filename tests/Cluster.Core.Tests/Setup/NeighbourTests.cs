@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorCluster.Common;
 using ActorCluster.Hosting;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
@@ -45,25 +46,21 @@ public sealed class NeighbourTests(ITestOutputHelper output) : IDisposable, ILog
                 )
         );
 
-    [Fact]
-    public Task Seed_nodes_form_no_second_cluster_and_are_warned_of() =>
-        RunAsync(
-            null,
-            akka =>
-                akka.WithClustering(
-                    new Akka.Cluster.Hosting.ClusterOptions
-                    {
-                        SeedNodes = [$"akka.ssl.tcp://collab@127.0.0.1:{TestPorts.Next()}"],
-                    }
-                ),
-            system =>
-            {
-                Assert.Empty(Akka.Cluster.Cluster.Get(system).Settings.SeedNodes);
-                Assert.Contains(_logged, line =>
-                    line.Contains("akka.cluster.seed-nodes is ignored", StringComparison.Ordinal)
-                );
-            }
-        );
+    [Theory]
+    [InlineData("akka.cluster.seed-nodes", "[\"akka.ssl.tcp://collab@127.0.0.1:1\"]")]
+    [InlineData("akka.cluster.min-nr-of-members", "2")]
+    [InlineData("akka.cluster.downing-provider-class", "\"Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster\"")]
+    [InlineData("akka.persistence.journal.actorcluster.replay-filter.mode", "warn")]
+    public async Task A_setting_that_could_split_the_cluster_or_lose_events_stops_the_start(string key, string value)
+    {
+        await using var net = new TestNet(output)
+        {
+            With = akka => akka.AddHocon($"{key} = {value}", HoconAddMode.Prepend),
+        };
+
+        Assert.Equal(ExitCodes.Rejected, await net.Start("ann").Ended.WaitAsync(TestCluster.DefaultTimeout));
+        await net.NotedAsync($"{key} is ");
+    }
 
     [Fact]
     public async Task Akka_logs_through_ILogger_and_a_start_makes_no_dead_letter()

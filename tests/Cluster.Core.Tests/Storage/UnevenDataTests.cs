@@ -48,6 +48,7 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("MembershipsAsync", (s, _) => Count(s.MembershipsAsync("bot", [("7", 0)]))),
         new("BlockedByAsync", (s, _) => Count(s.BlockedByAsync("star", "user7"))),
         new("BlockersOfAsync", (s, _) => Count(s.BlockersOfAsync("user7"))),
+        new("RoommatesAsync", (s, _) => Count(s.RoommatesAsync("user7", ["user8", "nobody"]))),
         new("ClaimsAsync", (s, _) => Count(s.ClaimsAsync("user7"))),
         new("BlockedInvitationAsync", (s, _) => Count(s.BlockedInvitationAsync("star", "7"))) { FindsNothing = true },
         new("InvitersAsync", (s, _) => Count(s.InvitersAsync("star", "7"))) { FindsNothing = true },

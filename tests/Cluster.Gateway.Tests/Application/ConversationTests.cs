@@ -108,6 +108,24 @@ public sealed class ConversationTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_end_of_a_streamed_message_brings_a_hidden_conversation_back()
+    {
+        var room = RoomName.Direct("Impatient", "Slow");
+        await Rooms.JoinAsync(room, "Slow");
+        var pieces = System.Threading.Channels.Channel.CreateUnbounded<string>();
+        var writing = Rooms.StreamAsync(room, "Slow", pieces.Reader.ReadAllAsync());
+        await Rooms.ListenAsync(room, after: 1).FirstAsync();
+        await Rooms.LeaveAsync(room, "Impatient");
+        Assert.Empty(await Rooms.RoomsOfAsync("Impatient"));
+
+        await pieces.Writer.WriteAsync("At last");
+        pieces.Writer.Complete();
+        await writing;
+
+        Assert.Single(await Rooms.RoomsOfAsync("Impatient"));
+    }
+
+    [Fact]
     public async Task A_join_shows_a_hidden_conversation_again_and_a_resumed_stream_does_not()
     {
         var room = RoomName.Direct("Joiner", "Joined");

@@ -38,6 +38,7 @@ public sealed class UserDirectoryTests(TokenApp app) : IAsyncLifetime
             node: 1,
             """{"op":"hello","v":1,"rooms":[{"direct":"omar","after":1}]}"""
         );
+        await again.NextAsync("token"); // It has the name.
         Assert.Equal("omar", (string?)(await again.NextAsync("items"))["direct"]);
         var (id, presence) = (7, new JsonObject());
         await Eventually.IsAsync(

@@ -193,6 +193,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public Task<IReadOnlyList<string>?> BlockersOfAsync(string user) => Task.FromResult<IReadOnlyList<string>?>([]);
 
+    public Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others) =>
+        Task.FromResult<IReadOnlyList<string>?>([]);
+
     public Task<IReadOnlyList<string>?> ClaimsAsync(string user) =>
         Task.FromResult<IReadOnlyList<string>?>(_claims.TryGetValue(user, out var data) ? [data] : []);
 
@@ -276,7 +279,7 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
                 .. users.Distinct().Order(StringComparer.Ordinal).Select(cluster.PresenceOf),
             ]);
 
-    public Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, bool keepsShow)
+    public Task<bool> SetPresenceAsync(string user, Availability show, string text, CommandId id, StatusParts keeps)
     {
         cluster.Said[user] = (show, text);
         cluster.TellWatchers(user);

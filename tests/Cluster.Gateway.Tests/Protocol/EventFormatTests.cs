@@ -17,6 +17,7 @@ public sealed class EventFormatTests
     [
         "IsAttended",
         "IsOwned",
+        "IsByServer",
         "IsAdmin",
         "IsGuest",
         "IsReplaced",

@@ -247,8 +247,31 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         Assert.Equal(Availability.Busy, (await presence.OfAsync(["joy"]))[0].Show);
         await second.AskAsync(3, $$"""{{Away}},"text":"lunch","keepShow":true""");
         Assert.True(await presence.OfAsync(["joy"]) is [{ Show: Availability.Busy, Text: "lunch" }]);
-        await second.AskAsync(4, Away);
-        Assert.Equal(Availability.Away, (await presence.OfAsync(["joy"]))[0].Show);
+        await second.AskAsync(4, $$"""{{Away}},"keepText":true""");
+        Assert.True(await presence.OfAsync(["joy"]) is [{ Show: Availability.Away, Text: "lunch" }]);
+    }
+
+    [Fact]
+    public async Task A_user_who_has_chosen_to_be_invisible_while_offline_is_not_online_before_that_is_stored()
+    {
+        var presence = node.Running.Get<IPresence>();
+        await using var shy = await RawClient.GreetAsync(
+            node.Running.Url,
+            "shy",
+            """{"op":"hello","v":1,"invisible":true}"""
+        );
+        await shy.AskAsync(1, """ "cmd":"ping" """);
+        await Task.Delay(500);
+        Assert.False((await presence.OfAsync(["shy"]))[0].IsOnline);
+
+        await shy.AskAsync(2, """ "cmd":"status","show":"invisible" """);
+        await presence.SetAsync("shy", Availability.Available);
+
+        await Eventually.IsAsync(
+            "it counts",
+            async () => (await presence.OfAsync(["shy"]))[0].IsOnline,
+            () => "offline"
+        );
     }
 
     [Fact]

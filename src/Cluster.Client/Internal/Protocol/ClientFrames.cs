@@ -24,7 +24,13 @@ internal static class ClientFrames
     /// identifies. It requests at most <paramref name="newestMax"/> missed items per room, or all if that is null.
     /// Conferences are exempt from the limit, because their state is built from all their items.
     /// </summary>
-    public static byte[] Hello(string? token, IEnumerable<RoomSubscription> rooms, int? newestMax, bool wantsReads) =>
+    public static byte[] Hello(
+        string? token,
+        IEnumerable<RoomSubscription> rooms,
+        int? newestMax,
+        bool wantsReads,
+        bool becomesInvisible = false
+    ) =>
         Write(json =>
         {
             json.WriteString("op"u8, "hello"u8);
@@ -33,6 +39,8 @@ internal static class ClientFrames
                 json.WriteString("token"u8, token);
             if (wantsReads)
                 json.WriteBoolean("reads"u8, true);
+            if (becomesInvisible)
+                json.WriteBoolean("invisible"u8, true);
             json.WriteStartArray("rooms"u8);
             foreach (var room in rooms)
             {

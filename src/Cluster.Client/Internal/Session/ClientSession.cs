@@ -129,7 +129,8 @@ internal sealed class ClientSession
     public void OnOpened(List<ClientEffect> effects)
     {
         _phase = Phase.AwaitingWelcome;
-        effects.Add(new ClientEffect.Send(ClientFrames.Hello(_resumeToken, _rooms.Active, _newestMax, _wantsReads)));
+        var hello = ClientFrames.Hello(_resumeToken, _rooms.Active, _newestMax, _wantsReads, _commands.MakesInvisible);
+        effects.Add(new ClientEffect.Send(hello));
     }
 
     /// <summary>Handles the end of a connection or the failure of a connection attempt.</summary>

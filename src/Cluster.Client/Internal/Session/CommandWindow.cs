@@ -32,6 +32,9 @@ internal sealed class CommandWindow(int unansweredMax)
 
     public bool IsOpen => _isOpen;
 
+    /// <summary>Whether a command without a reply makes the user invisible.</summary>
+    public bool MakesInvisible => _unanswered.Concat(_waiting).Any(command => command.MakesInvisible);
+
     /// <summary>The number of the current connection. Timers of earlier connections are ignored.</summary>
     public int Connection { get; private set; }
 

@@ -104,6 +104,8 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
     /// <summary>Whether the command names an item by its sequence number.</summary>
     public bool HasTarget { get; init; }
 
+    public bool MakesInvisible { get; init; }
+
     /// <summary>Whether the command would do harm in a later room of the same name.</summary>
     public bool MustSpareSuccessor { get; init; }
 
@@ -139,6 +141,7 @@ internal sealed class PendingCommand(CommandKind kind, string room, byte[] body)
         new(kind, room, ClientFrames.Body(kind, room, fields))
         {
             HasTarget = fields is { AsOf: null } and ({ Seq: > 0 } or { Reply: > 0 }),
+            MakesInvisible = string.Equals(fields.Show, "invisible", StringComparison.OrdinalIgnoreCase),
             MustSpareSuccessor = kind switch
             {
                 CommandKind.Say => fields.OutboxKey is null && RoomAddress.KindOf(room) == RoomKind.Private,

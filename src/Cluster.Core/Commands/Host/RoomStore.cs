@@ -167,6 +167,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<string>?> BlockersOfAsync(string user) =>
         ReadAsync(() => journal.Conversations.BlockersOfAsync(user));
 
+    public Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others) =>
+        ReadAsync(() => journal.Inbox.RoommatesAsync(user, others));
+
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
     public async Task<bool> SetDirectoryNamesAsync(

@@ -25,6 +25,10 @@ internal sealed record PresenceQuery(IReadOnlyCollection<string> Users)
         var people = await context.Host.Presence.PresenceOfAsync(Users).ConfigureAwait(false);
         if (await Blockers.OfCallerAsync(context).ConfigureAwait(false) is not { } blockers)
             return Rejections.DatabaseUnavailable();
+        var (strangers, failure) = await new StrangersRequest(Users).HandleAsync(context).ConfigureAwait(false);
+        if (failure is not null)
+            return failure;
+        blockers.UnionWith(strangers);
         return Result.Of<IReadOnlyList<PersonPresence>>([
             .. people.Select(person => blockers.Contains(person.User) ? Blockers.PresenceOf(person.User) : person),
         ]);

@@ -166,15 +166,22 @@ internal sealed record RoomRequest(string Room, RoomCommand Command, CommandId I
     }
 
     /// <summary>
-    /// Adds the caller's administrator or guest status to the command, and the fields that only a conference reads.
+    /// Adds to the command who the caller is, and the fields that only a conference reads.
     /// </summary>
     private RoomCommand PrepareCommand(RequestContext context)
     {
         var command = context.Caller.IsAdmin ? Command with { IsAdmin = true } : Command;
         if (command is JoinCommand guestJoin && context.Caller.Guest is { } link)
             command = guestJoin with { GuestLinkGeneration = link.Generation };
-        if (command is SayCommand || !ConferenceKey.Is(Room!))
+        if (command is SayCommand)
             return command;
+        if (!ConferenceKey.Is(Room!))
+            return command switch
+            {
+                JoinCommand join when context.Caller.IsTrusted => join with { IsByServer = true },
+                CreateCommand create when context.Caller.IsTrusted => create with { IsByServer = true },
+                _ => command,
+            };
         return command switch
         {
             ConferenceCommand.Schedule schedule => schedule with { MayReopen = true },

@@ -13,8 +13,10 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
     /// <inheritdoc cref="SetStatus.Id" />
     public CommandId Id { get; init; }
 
-    /// <inheritdoc cref="SetStatus.KeepsShow" />
-    public bool KeepsShow { get; init; }
+    public StatusParts Keeps { get; init; }
+
+    /// <summary>Is called once this request has made the user invisible.</summary>
+    public Action? OnInvisible { get; init; }
 
     public override RateCost Cost => RateCost.Change;
 
@@ -32,9 +34,9 @@ internal sealed record StatusRequest(Availability Show, string Text) : Request<N
 
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
-        await context
-            .Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text, Id, KeepsShow)
-            .ConfigureAwait(false);
+        await context.Host.Presence.SetPresenceAsync(context.Caller.User, Show, Text, Id, Keeps).ConfigureAwait(false);
+        if (Show == Availability.Invisible && !Keeps.HasFlag(StatusParts.Show))
+            OnInvisible?.Invoke();
         return default;
     }
 }

@@ -39,11 +39,11 @@ internal sealed class DraftSender(TrustedCalls calls, string room, string user, 
     public string Text => _accepted.Text;
 
     /// <summary>
-    /// Sends an empty text with this attempt's first version, which takes the message over from any earlier attempt
+    /// Sends a text with this attempt's first version, which takes the message over from any earlier attempt
     /// (see <see cref="StreamOptions.Attempt"/>).
     /// </summary>
-    public Task<RoomRefusal> BeginAsync(CancellationToken cancel) =>
-        SendAsync("", "", waitsUntilStored: attempt > 0, cancel);
+    public Task<RoomRefusal> BeginAsync(string text, CancellationToken cancel) =>
+        SendAsync("", text, waitsUntilStored: attempt > 0, cancel);
 
     /// <summary>Sends the whole text so far, as a difference. An unchanged text serves as a keep-alive.</summary>
     public async Task<RoomRefusal> SendAsync(string text, CancellationToken cancel)

@@ -79,7 +79,14 @@ internal sealed class MessageWriter(
         var sender = new DraftSender(calls, room, user, opened.Seq, options.Attempt);
         try
         {
-            var refusal = await sender.BeginAsync(cancel).ConfigureAwait(false);
+            // An earlier attempt's text stays until this one has its own.
+            var earlier =
+                options.Attempt > 1
+                    ? await calls
+                        .SendAsync(user, new StoredDraftRequest(room, opened.Seq), cancel)
+                        .ConfigureAwait(false)
+                    : "";
+            var refusal = await sender.BeginAsync(earlier, cancel).ConfigureAwait(false);
             if (refusal == RoomRefusal.None)
                 refusal = await CopyAsync(pieces, sender, opened.Seq, cancel).ConfigureAwait(false);
             var isWhole = refusal == RoomRefusal.None;
@@ -129,9 +136,10 @@ internal sealed class MessageWriter(
                 var text = _buffer.Text();
                 if (!hasEnded && string.IsNullOrWhiteSpace(text))
                     text = ""; // A filter may reject a blank text.
+                var isCompleteAndEmpty = hasEnded && text.Length == 0 && _buffer.Failure is null;
                 var (filteredText, rejection) =
                     text == lastPassedText
-                        ? Result.Of(sender.Text)
+                        ? Result.Of(isCompleteAndEmpty ? "" : sender.Text)
                         : await FilterAsync(text, seq).ConfigureAwait(false);
                 _filterFailures = rejection?.Code == MessageFilters.Failed ? _filterFailures + 1 : 0;
 

@@ -100,7 +100,13 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
             return Result.Of(profiles);
         if (await host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
             return Rejections.DatabaseUnavailable();
+        var (strangers, failure) = await new StrangersRequest([.. stored.Select(known => known.User)])
+            .HandleAsync(context)
+            .ConfigureAwait(false);
+        if (failure is not null)
+            return failure;
         var fallbacks = stored
+            .Where(known => host.Bots.Has(known.User) || !strangers.Contains(known.User))
             .Select(known => new UserProfile(known.User, known.Name))
             .UnionBy(others.Where(host.Bots.Has).Select(bot => new UserProfile(bot, bot)), profile => profile.Id);
         return Result.Of<IReadOnlyList<UserProfile>>([.. profiles, .. fallbacks.Select(one => Sanitize(host, one))]);

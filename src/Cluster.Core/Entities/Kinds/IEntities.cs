@@ -130,7 +130,17 @@ public sealed record EntityView<TState>(TState State, long Seq)
 /// <param name="At">When it was decided.</param>
 /// <param name="User">The user whose command caused it; null for none.</param>
 /// <param name="Event">The event.</param>
-public sealed record EntityEntry<TEvent>(string Id, long Seq, DateTimeOffset At, string? User, TEvent Event);
+public sealed record EntityEntry<TEvent>(string Id, long Seq, DateTimeOffset At, string? User, TEvent Event)
+{
+    /// <summary>
+    /// Returns whether this event is new to a reader that has handled its entity up to another one. After a rollback of
+    /// the database, a new event may have a <see cref="Seq"/> that is not higher. It then replaces the lost events from
+    /// that number on.
+    /// </summary>
+    /// <param name="seq">The <see cref="Seq"/> of the last event that was handled.</param>
+    /// <param name="at">Its <see cref="At"/>.</param>
+    public bool IsAfter(long seq, DateTimeOffset at) => Seq > seq || At > at;
+}
 
 /// <summary>A call to an entity has failed.</summary>
 /// <param name="message">What failed, and what may be done.</param>

@@ -14,7 +14,7 @@ public interface IEntityFeedHandler<TEvent>
     /// <summary>
     /// Handles one event. If the call throws or times out, it is retried, and the entity's later events wait.
     /// </summary>
-    /// <param name="entry">The event. Recognize a duplicate delivery by its id and sequence number.</param>
+    /// <param name="entry">The event. Recognize a duplicate by <see cref="EntityEntry{TEvent}.IsAfter"/>.</param>
     /// <param name="cancel">
     /// Cancelled when the call times out, when an operator skips the event, or when the feed moves to another node.
     /// </param>

@@ -11,7 +11,8 @@ namespace ActorCluster.Rooms;
 /// <remarks>
 /// It belongs to the conversation's actor, and may be used only while that actor handles a message. Leaving a
 /// conversation only hides it, and is not an event. So the database is queried for users who have hidden it: at the
-/// first message after the actor starts, and at the first after a leave. Other messages need no query.
+/// first message after the actor starts, and at the first after a leave. Other messages need no query. The end of a
+/// streamed message counts as a message.
 /// </remarks>
 internal sealed class ConversationNotices(string room, RoomActorSetup setup, JournalStore store)
 {
@@ -55,7 +56,7 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
                 foreach (var user in RoomKey.UsersOf(room))
                     setup.NotifyRoomsChanged(user);
                 break;
-            case SaidEvent when _mayBeHidden || _leftAt.Count > 0:
+            case SaidEvent or EditedEvent { EndsStream: true } when _mayBeHidden || _leftAt.Count > 0:
                 var left = _leftAt.Where(leave => leave.Value < seq).Select(leave => leave.Key).ToList();
                 foreach (var user in left)
                     _leftAt.Remove(user);

@@ -27,6 +27,9 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
     /// <inheritdoc cref="IRoomRules.SharesHistory" />
     public bool SharesHistory { get; init; }
 
+    /// <inheritdoc cref="CreatedEvent.IsByServer" />
+    public bool IsByServer { get; init; }
+
     public override uint ContentFingerprint => ComputeFingerprint("create");
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
@@ -78,6 +81,9 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
     /// <inheritdoc cref="IRoomRules.SharesHistory" />
     public bool SharesHistory { get; init; }
 
+    /// <summary>Whether the application's own code makes the chat room, and not a client.</summary>
+    public bool IsByServer { get; init; }
+
     public override string Kind => "created";
 
     public override int TextLength => Title.Length + Topic.Length + Type.Length + Data.Length;
@@ -110,6 +116,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Data = create.Data,
                     Device = create.Device,
                     Off = create.SharesHistory,
+                    ByServer = create.IsByServer,
                 },
             wire =>
                 new(wire.User)
@@ -121,6 +128,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Data = wire.Data,
                     Device = wire.Device,
                     SharesHistory = wire.Off,
+                    IsByServer = wire.ByServer,
                 }
         );
         codecs.Event<CreatedEvent>(
@@ -137,6 +145,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Device = created.Device,
                     Admin = created.IsAdmin,
                     SharesHistory = created.SharesHistory,
+                    ByServer = created.IsByServer,
                 },
             wire =>
                 new(wire.User)
@@ -150,6 +159,7 @@ internal sealed class CreateCodec : IRoomCodec
                     Device = wire.Device,
                     IsAdmin = wire.Admin,
                     SharesHistory = wire.SharesHistory,
+                    IsByServer = wire.ByServer,
                 }
         );
     }

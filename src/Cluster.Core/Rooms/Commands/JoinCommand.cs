@@ -24,6 +24,9 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// </summary>
     public long? GuestLinkGeneration { get; init; }
 
+    /// <inheritdoc cref="CreatedEvent.IsByServer" />
+    public bool IsByServer { get; init; }
+
     public override uint ContentFingerprint => ComputeFingerprint("join");
 
     /// <summary>
@@ -62,6 +65,7 @@ internal sealed class JoinCodec : IRoomCodec
                 {
                     Attended = join.IsAttended,
                     Device = join.Device,
+                    ByServer = join.IsByServer,
                     // A join has no target, so this field carries the link's generation plus 1, or 0 without a link.
                     TargetSeq = join.GuestLinkGeneration + 1 ?? 0,
                 },
@@ -70,6 +74,7 @@ internal sealed class JoinCodec : IRoomCodec
                 {
                     IsAttended = wire.Attended,
                     Device = wire.Device,
+                    IsByServer = wire.ByServer,
                     GuestLinkGeneration = wire.TargetSeq > 0 ? wire.TargetSeq - 1 : null,
                 }
         );

@@ -62,7 +62,7 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
 
     /// <summary>
     /// Returns the SQL condition that <c>@user</c> has hidden the conversation whose persistence id is the expression
-    /// <paramref name="id"/>, and that no message was posted since.
+    /// <paramref name="id"/>, and that no message was posted since, or has ended its stream.
     /// </summary>
     public static string IsHidden(StoreAddress store, string id) =>
         $"""
@@ -72,7 +72,9 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
                     SELECT sequence_number FROM {store.Table(JournalSchema.Journal)}
                     WHERE persistence_id = hidden.room AND sequence_number > hidden.up_to
                         AND manifest = '{RoomWire.Message}'
-                    ORDER BY sequence_number LIMIT 1) IS NULL)
+                    ORDER BY sequence_number LIMIT 1) IS NULL AND (
+                    SELECT ended FROM {store.Table(RoomSchema.StreamEnds)}
+                    WHERE room = hidden.room AND ended > hidden.up_to ORDER BY ended LIMIT 1) IS NULL)
             """;
 
     /// <summary>Returns the users who hid a conversation before the event with this sequence number.</summary>

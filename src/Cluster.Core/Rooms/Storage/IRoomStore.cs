@@ -112,6 +112,9 @@ internal interface IRoomStore
     /// <summary>Returns the users who have blocked a user.</summary>
     Task<IReadOnlyList<string>?> BlockersOfAsync(string user);
 
+    /// <summary>Returns those of some users who are members of a room that a user is in, or is invited to.</summary>
+    Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others);
+
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);
 

@@ -48,6 +48,22 @@ internal sealed class InboxQueries(StoreAddress store, Func<long> oldestKeptTick
                 .ConfigureAwait(false);
     }
 
+    /// <inheritdoc cref="IRoomStore.RoommatesAsync" />
+    public Task<List<string>> RoommatesAsync(string user, IReadOnlyCollection<string> others)
+    {
+        var members = store.Table(RoomSchema.Members);
+        var select = $"""
+            SELECT k.id FROM {store.Sql.KeyRows} k WHERE (
+                SELECT 1 FROM {members} other WHERE other.user_name = k.id AND other.since > 0 AND (
+                    SELECT 1 FROM {members} own WHERE own.user_name = @user AND own.room = other.room) IS NOT NULL
+                LIMIT 1) IS NOT NULL
+            """;
+        var keys = store.Sql.Keys([.. others.Select(other => new QueryKey(other, 0))]);
+        return _reader.ReadAsync(new(select, [.. keys, ("user", user)]) { IsLookup = true, ForcesIndex = true }, row =>
+            row.GetString(0)
+        );
+    }
+
     /// <summary>Returns the members who have read since their join; none in a conversation with a block.</summary>
     public Task<List<ReadReceipt>> ReceiptsAsync(string room) =>
         _reader.ReadAsync(

@@ -38,13 +38,17 @@ internal sealed class GatewaySession
         Subscriber = new Subscriber(gateway.Subscriptions, credentials.ToCaller());
 
         // Guests get no user directory, because it would reveal which users exist.
-        Names = new ClientNames(User, gateway.Host, credentials.Guest is null ? gateway.Dispatcher.Users : null);
+        Names = new ClientNames(User, gateway.Host, credentials.Guest is null ? gateway.Dispatcher.Users : null)
+        {
+            OnPinned = () => SignIn!.SendToken(),
+        };
         Buffers = gateway.Buffers.NewShare(User, Abort);
         Writer = new SessionWriter(this, socket, _closed);
         SignIn = new SessionSignIn(this, credentials);
         Subscriptions = new SessionSubscriptions(this);
         Notifications = new SessionNotifications(this);
         Presence = new SessionPresence(this);
+        OwnPresence = new OwnPresence(this);
         RoomList = new SessionRoomList(this);
         Commands = new SessionCommands(this);
     }
@@ -90,6 +94,8 @@ internal sealed class GatewaySession
     public SessionNotifications Notifications { get; }
 
     public SessionPresence Presence { get; }
+
+    public OwnPresence OwnPresence { get; }
 
     public SessionRoomList RoomList { get; }
 
@@ -143,17 +149,14 @@ internal sealed class GatewaySession
             if (!SignIn.TryWelcome(hello))
                 return;
             Subscriptions.Resumes.Begin(hello.Rooms);
-            var hasPresence = Caller.Guest is null;
-            if (hasPresence)
-                Gateway.Host.Presence.Connected(User);
+            OwnPresence.Begin(hello.BecomesInvisible);
             try
             {
                 await reader.ReadCommandsAsync().ConfigureAwait(false);
             }
             finally
             {
-                if (hasPresence)
-                    Gateway.Host.Presence.Disconnected(User);
+                OwnPresence.End();
             }
         }
         catch (Exception cause) when (IsConnectionFailure(cause))
@@ -212,6 +215,7 @@ internal sealed class GatewaySession
             return;
         SignIn.Tick(now, spreadMs);
         Presence.Tick();
+        OwnPresence.Tick(now);
         if (!Writer.IsTooSlow(now))
             return;
         Log.TooSlow(User);

@@ -1,11 +1,12 @@
 using ActorCluster.Commands;
+using ActorCluster.Entities;
 using ActorCluster.Presence;
 
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Sends a connection the presence of the users whom it watches. Those who have blocked its user appear offline.
-/// Thread-safe.
+/// Sends a connection the presence of the users whom it watches. Those who have blocked its user appear offline, and
+/// so do strangers (see <see cref="StrangersRequest"/>). Thread-safe.
 /// </summary>
 internal sealed class SessionPresence(GatewaySession session) : IPresenceListener
 {
@@ -67,15 +68,17 @@ internal sealed class SessionPresence(GatewaySession session) : IPresenceListene
     private async Task UpdateAsync()
     {
         int read;
+        string[] wanted;
         lock (_lock)
         {
             _isOutdated = false;
             read = ++_reads;
-            if (_wanted is [])
+            wanted = _wanted;
+            if (wanted is [])
                 return;
         }
 
-        if (await session.Subscriber.BlockersAsync().ConfigureAwait(false) is not { } blockers)
+        if (await HiddenAmongAsync(wanted).ConfigureAwait(false) is not { } hidden)
         {
             _isOutdated = true;
             return;
@@ -84,18 +87,34 @@ internal sealed class SessionPresence(GatewaySession session) : IPresenceListene
         lock (_lock)
         {
             if (read == _reads && !_isClosed)
-                Hide(blockers);
+                Hide(hidden);
         }
     }
 
-    private void Hide(IReadOnlySet<string> blockers)
+    /// <summary>Returns null while the database or the policy fails. Each of them logs that itself.</summary>
+    private async Task<IReadOnlySet<string>?> HiddenAmongAsync(string[] users)
     {
-        var shown = Array.FindAll(_wanted, user => !blockers.Contains(user));
+        if (await session.Subscriber.BlockersAsync().ConfigureAwait(false) is not { } blockers)
+            return null;
+        try
+        {
+            var (strangers, failure) = await session.DispatchAsync(new StrangersRequest(users)).ConfigureAwait(false);
+            return failure is null ? strangers.Union(blockers).ToHashSet() : null;
+        }
+        catch (CallFailedException)
+        {
+            return null;
+        }
+    }
+
+    private void Hide(IReadOnlySet<string> hidden)
+    {
+        var shown = Array.FindAll(_wanted, user => !hidden.Contains(user));
         if (_shown?.SequenceEqual(shown) == true)
             return;
         _shown = shown;
         session.Gateway.Host.Presence.Watch(this, shown);
         if (shown.Length < _wanted.Length)
-            PresenceChanged([.. _wanted.Where(blockers.Contains).Select(Blockers.PresenceOf)]);
+            PresenceChanged([.. _wanted.Where(hidden.Contains).Select(Blockers.PresenceOf)]);
     }
 }

@@ -59,7 +59,11 @@ internal static class SessionQueries
         if (request is ReceiptsRequest)
             session.Notifications.WantsReceipts = true;
         if (request is StatusRequest status)
-            request = status with { Id = new(session.SignIn.Client, command.Id) };
+            request = status with
+            {
+                Id = new(session.SignIn.Client, command.Id),
+                OnInvisible = session.OwnPresence.Count,
+            };
         if (request is NotifyRequest notify)
             request = notify with { Id = new(session.SignIn.Client, command.Id) };
         if (request is UsersRequest usersRequest && usersRequest.Validate(session.Caller) is null)

@@ -35,8 +35,9 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
     {
         var now = Gateway.UtcNow;
         var reason = "";
+        (var token, session.Names.Pinned) = PinnedNames.Split(hello.Token ?? "");
         if (
-            (hello.Token is null ? NewClientId() : Gateway.Tokens.Check(hello.Token, session.User, now, out reason))
+            (hello.Token is null ? NewClientId() : Gateway.Tokens.Check(token, session.User, now, out reason))
             is not { } client
         )
         {
@@ -53,7 +54,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         var expiresIn = Credentials.Guest is null ? Credentials.ExpiresAt - now : null;
         var welcome = ServerFrames.Welcome(
             client.ToString(),
-            Gateway.Tokens.Issue(session.User, client, now),
+            NewToken(),
             resumed: hello.Token is not null,
             Gateway.NodeName,
             session.User,
@@ -136,10 +137,17 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         if (now - _tokenIssuedAt >= GatewayLimits.TokenRefreshInterval)
         {
             _tokenIssuedAt = now;
-            session.Writer.Send(ServerFrames.Token(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow)));
+            SendToken();
         }
 
         _failover?.Refresh(spreadMs);
+    }
+
+    /// <summary>The lock keeps a token with fewer pinned names from overtaking a newer one.</summary>
+    public void SendToken()
+    {
+        lock (session.Lock)
+            session.Writer.Send(ServerFrames.Token(NewToken()));
     }
 
     /// <summary>Sends a frame that changes nothing.</summary>
@@ -155,6 +163,9 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
         RandomNumberGenerator.Fill(bits);
         return new ClientId(BinaryPrimitives.ReadUInt128BigEndian(bits));
     }
+
+    private string NewToken() =>
+        session.Names.Pinned.Behind(Gateway.Tokens.Issue(session.User, Client, Gateway.UtcNow));
 
     /// <summary>
     /// Switches to renewed credentials. Returns a rejection if the policy fails, which leaves the previous credentials

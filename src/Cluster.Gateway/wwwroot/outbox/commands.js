@@ -24,6 +24,7 @@
  * @property {string} [whom]
  * @property {string} [show]
  * @property {boolean} [keepShow]
+ * @property {boolean} [keepText]
  * @property {{seq: number, at: number}} [asOf]
  * @property {number} [seenSeq]
  * @property {number} [seenAt]
@@ -54,13 +55,13 @@ export const changesMembership = entry => opensRoom(entry) || entry.command?.kin
 export const mayHaveArrived = ({ rejection }) => ['ClientReset', 'Outdated'].includes(rejection?.code ?? '');
 
 /** @param {Command} command Returns what it sets within its room. */
-function targetOf({ kind, fields: { seq, text, level, act, whom, keepShow } }) {
+function targetOf({ kind, fields: { seq, text, level, act, whom, keepShow, keepText } }) {
   switch (kind) {
     case 'read': return kind;
     case 'react': return `${kind} ${seq} ${text}`;
     case 'unpinMessage': return `pinMessage ${seq}`;
     case 'notify': return `${kind} ${level ? 'level' : 'until'}`;
-    default: return [kind, seq, act, whom, keepShow].join(' ');
+    default: return [kind, seq, act, whom, keepShow, keepText].join(' ');
   }
 }
 

@@ -125,7 +125,7 @@ export class Acts {
    */
   do(act, { whom, text } = {}) { return this.#queue('do', { act, whom, text, ...this.#guard }); }
 
-  /** @param {Pick<Fields, 'show' | 'text' | 'keepShow'>} fields It concerns no room. */
+  /** @param {Pick<Fields, 'show' | 'text' | 'keepShow' | 'keepText'>} fields It concerns no room. */
   status(fields) { return this.#queue('status', fields); }
 
   /** @param {boolean} isOn A block also marks the conversation as read, and comes first, so that the other user gets no receipt. */

@@ -233,6 +233,7 @@ export class Store {
     const accessToken = this.#lastHolder.token !== null || tokenUrl ? getToken : null;
     const connection = new Connection(this, {
       hosts, path, user, accessToken, newestMax, reads: true, predecessor, ...(WebSocket && { WebSocket }),
+      ...{ queued: () => this.queue.waiting.flatMap(({ command }) => command ?? []) }, // The hello says if the user becomes invisible.
       ...(this.user && { connectRoundsMax: Infinity }), // For a user who has been connected, this is only a reconnect.
     });
     clearTimeout(this.#timer);

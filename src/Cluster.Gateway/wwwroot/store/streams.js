@@ -90,7 +90,7 @@ export class Streams {
       room.take(counted, store.user, list.mentionsMe, offersOf(this.#connection.client).replyNotices);
       unconfirmed.take(key, item);
     }
-    if (offersOf(this.#connection.client).takesReports) room.doubtLast();
+    room.doubtLast();
     const news = items.filter(item => item.seq > room.liveFrom && !isHidden(item));
     for (const conversation of conversations.of(key)) conversation.take(items, news);
     if (news.some(({ kind, user }) => kind === 'blocked' && user === store.user)) list.readBlocked();

@@ -148,6 +148,12 @@ internal static class Codes
     /// <value>Warning</value>
     public const string FeedStuck = "feed-stuck";
 
+    /// <summary>
+    /// A report that only an admin can see has been open for an hour, and no handler or webhook gets reports.
+    /// </summary>
+    /// <value>Warning</value>
+    public const string ReportsUnseen = "reports-unseen";
+
     /// <summary>An entity's timer keeps failing.</summary>
     /// <value>Warning</value>
     public const string TimerFails = "timer-fails";

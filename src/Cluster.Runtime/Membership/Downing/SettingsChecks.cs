@@ -11,7 +11,8 @@ namespace ActorCluster.Membership;
 /// </summary>
 internal static class SettingsChecks
 {
-    public static IEnumerable<string> CheckAkka(Config config, int members)
+    /// <summary>Returns the Akka.NET settings with which a node must not start.</summary>
+    public static IEnumerable<string> MistakesIn(Config config)
     {
         var provider = config.GetString("akka.cluster.downing-provider-class");
         if (provider != typeof(DowningProvider).AssemblyQualifiedName)
@@ -21,6 +22,10 @@ internal static class SettingsChecks
         if (config.GetInt("akka.cluster.min-nr-of-members") is > 1 and var minimum)
             yield return $"akka.cluster.min-nr-of-members is {minimum}: "
                 + "with fewer members no room opens, and no node can bootstrap the cluster. Set it to 1.";
+    }
+
+    public static IEnumerable<string> CheckAkka(Config config, int members)
+    {
         if (
             CheckMonitoring(config.GetInt("akka.cluster.failure-detector.monitored-by-nr-of-members"), members) is
             { } monitoringWarning

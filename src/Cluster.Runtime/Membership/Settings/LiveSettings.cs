@@ -39,8 +39,8 @@ internal sealed class LiveSettings
     public string Cluster { get; }
 
     /// <summary>
-    /// The values from the nodes' configurations. The first node that has a value for a key supplies it. The values are
-    /// discarded when a new cluster is bootstrapped, after all nodes have stopped.
+    /// The values from the nodes' configurations. The last node that has joined with a value for a key supplies it. A
+    /// value is discarded when a node joins, and no running node's configuration has its key.
     /// </summary>
     public Values Configured { get; }
 
@@ -53,15 +53,24 @@ internal sealed class LiveSettings
     /// <summary>One line for each value that is invalid in this release.</summary>
     public ImmutableArray<string> Errors { get; }
 
+    /// <summary>Returns the capabilities by which a node announces the keys that its configuration sets.</summary>
+    public static IEnumerable<string> EntriesFor(LiveOptions own) =>
+        NonDefaultValues(own).Keys.Where(key => !IsMode(key)).Select(EntryFor);
+
     /// <summary>
     /// Returns the settings with the configuration of a node that has just joined; this instance if nothing changes.
     /// </summary>
-    public LiveSettings WithJoinedNode(string cluster, string node, LiveOptions own)
+    /// <param name="cluster">The cluster's id.</param>
+    /// <param name="node">The node's name.</param>
+    /// <param name="own">Its configuration.</param>
+    /// <param name="isAnnounced">Whether another running node has an entry of <see cref="EntriesFor"/>.</param>
+    public LiveSettings WithJoinedNode(string cluster, string node, LiveOptions own, Func<string, bool> isAnnounced)
     {
-        // Values that earlier nodes of the same cluster have supplied take precedence over the joining node's. The
-        // exception is the joining node's NodeMode (such as front end), which its own configuration decides.
-        var earlier = cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None;
-        var configured = NonDefaultValues(own).SetItems(earlier);
+        // A mode stays while its node is away, and only that node's configuration decides it.
+        var earlier = (cluster == Cluster ? Configured.Remove(LiveOptions.ModeKey(node)) : None).Where(value =>
+            IsMode(value.Key) || isAnnounced(EntryFor(value.Key))
+        );
+        var configured = None.SetItems(earlier).SetItems(NonDefaultValues(own));
         var isSame = configured.SequenceEqual(Configured);
         if (!isSame)
             return new(Version + 1, cluster, configured, Overrides);
@@ -145,6 +154,10 @@ internal sealed class LiveSettings
                 .Where(d => d.Here != d.Cluster),
         ];
     }
+
+    private static string EntryFor(string key) => $"actorcluster:setting:{key}";
+
+    private static bool IsMode(string key) => key.StartsWith(LiveOptions.ModeKey(""), StringComparison.Ordinal);
 
     private static Values NonDefaultValues(LiveOptions own) =>
         None.SetItems(OptionValues.Flatten(own).Except(OptionValues.Flatten(new LiveOptions())));

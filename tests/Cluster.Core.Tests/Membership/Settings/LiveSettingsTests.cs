@@ -6,16 +6,16 @@ namespace ActorCluster.Tests.Membership;
 public sealed class LiveSettingsTests
 {
     [Fact]
-    public void The_first_node_with_a_value_decides_until_all_have_ended_and_an_operator_for_good()
+    public void The_last_node_with_a_value_decides_while_any_node_has_the_key_and_an_operator_for_good()
     {
-        var live = LiveSettings
-            .First.WithJoinedNode("one", "ann", Own(0))
-            .WithJoinedNode("one", "bob", Own(5))
-            .WithJoinedNode("one", "carl", Own(9));
-        Assert.Equal((2, 5), (live.Version, Size(live)));
-        Assert.Equal(9, Size(live.WithJoinedNode("two", "carl", Own(9))));
+        var live = LiveSettings.First.WithJoinedNode("one", "ann", Own(5), _ => false);
+        live = live.WithJoinedNode("one", "bob", Own(9), LiveSettings.EntriesFor(Own(5)).Contains);
+        Assert.Equal((3, 9), (live.Version, Size(live)));
+        Assert.Equal(9, Size(live.WithJoinedNode("one", "ann", Own(0), LiveSettings.EntriesFor(Own(9)).Contains)));
+        Assert.Equal(0, Size(live.WithJoinedNode("one", "ann", Own(0), _ => false)));
 
-        live = live.WithChanges([new(" jobs__controllerrequestsize", " 0 ")]).WithJoinedNode("two", "carl", Own(9));
+        live = live.WithChanges([new(" jobs__controllerrequestsize", " 0 ")])
+            .WithJoinedNode("two", "carl", Own(9), _ => false);
         Assert.Equal(0, Size(live));
         Assert.Equal(9, Size(live.WithChanges([new("Cluster:Jobs:ControllerRequestSize", null)])));
 
@@ -29,18 +29,19 @@ public sealed class LiveSettingsTests
         var live = LiveSettings.First.WithJoinedNode(
             "one",
             "ann",
-            LiveOptions.FromConfiguration(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } })
+            LiveOptions.FromConfiguration(new RuntimeOptions { Node = { Name = "ann", Mode = NodeMode.FrontEnd } }),
+            _ => false
         );
-        Assert.Equal(NodeMode.FrontEnd, live.WithJoinedNode("one", "bob", new()).Options.Modes["ann"]);
-        Assert.Empty(live.WithJoinedNode("one", "ann", new()).Options.Modes);
+        Assert.Equal(NodeMode.FrontEnd, live.WithJoinedNode("one", "bob", new(), _ => false).Options.Modes["ann"]);
+        Assert.Empty(live.WithJoinedNode("one", "ann", new(), _ => false).Options.Modes);
     }
 
     [Fact]
     public void A_default_that_another_node_has_overruled_is_a_difference_and_can_be_had_back()
     {
         var live = LiveSettings
-            .First.WithJoinedNode("one", "ann", new() { Failover = { Enabled = false } })
-            .WithJoinedNode("one", "bob", new());
+            .First.WithJoinedNode("one", "ann", new() { Failover = { Enabled = false } }, _ => false)
+            .WithJoinedNode("one", "bob", new(), _ => true);
         Assert.Equal("Cluster:Failover:Enabled", Assert.Single(live.DifferencesTo(new())).Key);
         Assert.True(live.WithChanges([new("Failover:Enabled", null)]).Options.Failover.Enabled);
     }

@@ -72,6 +72,8 @@ internal sealed class ModelNode(string? postgres, Coverage coverage) : IAsyncDis
         _app.MapClusterHub();
         foreach (var bot in _bots)
             Get<AkkaConfigurationBuilder>().WithBot(bot);
+        var state = ActorCluster.Lifecycle.ClusterNode.GetOrAdd(Get<AkkaConfigurationBuilder>()).State;
+        state.Times = state.Times with { RoomAwaitedMax = TimeSpan.Zero }; // No later step runs while an effect waits.
         await _app.StartAsync();
         await Eventually.IsAsync(
             "the node is ready",

@@ -53,7 +53,7 @@ export const partnersIn = rooms => rooms.map(({ room }) => addressOf(room)).filt
 function previewOf({ user, text, files, deleted, stream, at }, { store, words, hasMarkdown }) {
   const { t, formats } = words;
   const time = (new Date(at).toDateString() === new Date().toDateString() ? formats.time : formats.date).format(at);
-  if (deleted) return { time, preview: t('This message was deleted.') };
+  if (deleted) return { time }; // The next list brings the message before it.
   /** @type {Record<string, string>} */
   const unfinished = { open: t('(writing…)'), stopped: t('(stopped)'), interrupted: t('(interrupted)') };
   const content = unformatted(text, hasMarkdown) || files[0]?.name || unfinished[stream ?? ''] || t('Message');

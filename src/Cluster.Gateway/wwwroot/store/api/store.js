@@ -78,7 +78,7 @@ function createFace(store) {
       return { signals: [store.presenceSignal], stop: () => store.watch(part, []) };
     })),
     createRoom: fields => createRoom(store, fields),
-    setStatus: (show, text = '') => store.actsIn('').status({ show, text }),
+    setStatus: (show, text = '') => store.actsIn('').status(text === null ? { show, text: '', keepText: true } : { show, text }),
     cancel(id) {
       const entry = store.queue.find(id);
       if (entry) store.queue.cancel(entry);

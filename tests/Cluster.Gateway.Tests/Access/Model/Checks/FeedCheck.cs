@@ -68,6 +68,8 @@ internal sealed class FeedCheck(World world, FeedRecorder feed, Findings finding
     private bool Misses(ChatModel room, Entry message, string user) =>
         room.Stays[user].HasNotRead(message)
         && !World.IsBot(user)
+        && world.Policy.Allows(user, "Read", room.Label)
+        && room.Choices.GetValueOrDefault(user) is { IsMuted: false, Level: not "none" }
         && (room is ConversationModel ? message.IsMessage && message.User != user : world.Mentions(message, user));
 
     private string? Awaited(RoomModel room, bool withMissed) =>

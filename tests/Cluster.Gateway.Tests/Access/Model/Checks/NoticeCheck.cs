@@ -37,6 +37,7 @@ internal sealed class NoticeCheck(World world)
         message.IsMessage
         && message.User != user
         && !World.IsBot(user)
+        && world.Policy.Allows(user, "Read", room.Label)
         && !world.HasBlocked(user, message.User)
         && room.Stays[user].HasNotRead(message)
         && room.Choices.GetValueOrDefault(user) is { IsMuted: false, Level: not "none" and var level }

@@ -204,7 +204,7 @@ internal abstract class ChatModel(string kind, string name) : RoomModel(kind, na
         return Outcome.Done;
     }
 
-    private Entry End(Entry message)
+    protected virtual Entry End(Entry message)
     {
         var end = Edit(new Call(message.User, "edit") { Fields = { ["text"] = message.Draft } }, message);
         message.Draft = null;

@@ -45,6 +45,12 @@ internal sealed class ConversationModel(string one, string other)
         _begins[user] = Head + 1;
     }
 
+    protected override Entry End(Entry message)
+    {
+        HiddenBy.Clear();
+        return base.End(message);
+    }
+
     protected override bool Curates(string user) => true;
 
     protected override bool Moderates(string user) => false;

@@ -48,7 +48,9 @@ internal sealed class Queries(World world, Call call)
             ),
             "presence" => All(call.List("users").Select(Presence)),
             "users" => new Facts().Allow(
-                call.List("users").SelectMany(user => Facts.Shows(user, world.Profiles[user].DisplayName))
+                call.List("users")
+                    .Where(user => World.IsBot(user) || !IsStranger(user))
+                    .SelectMany(user => Facts.Shows(user, world.Profiles[user].DisplayName))
             ),
             _ => null,
         };
@@ -221,13 +223,24 @@ internal sealed class Queries(World world, Call call)
 
     private bool IsBlockedBy(string other) => !call.IsTrusted && world.HasBlocked(other, User);
 
+    private bool MayConverseWith(string other) =>
+        call.IsTrusted || other == User || world.Policy.Allows(User, "Read", Addresses.Direct([User, other]));
+
+    private bool IsStranger(string other) =>
+        !MayConverseWith(other)
+        && !world.Rooms.Exists(room =>
+            new[] { User, other }.All(user =>
+                room.Invited.ContainsKey(user) || room.Roles.Any(member => member.User == user)
+            )
+        );
+
     private Facts Presence(string user)
     {
         var profile = world.Profiles[user];
         var facts = new Facts();
-        if (IsBlockedBy(user))
+        if (IsBlockedBy(user) || IsStranger(user))
             return facts;
-        if (profile is { IsOnline: true, IsInvisible: false })
+        if (profile is { IsOnline: true, IsInvisible: false } && MayConverseWith(user))
             facts.Require($"{user} is online");
         if (profile is { MayBeOnline: true, IsInvisible: false })
             facts.Allow($"{user} is online").Allow(Facts.Shows(user, profile.Status));

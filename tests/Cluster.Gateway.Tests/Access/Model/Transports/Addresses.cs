@@ -44,6 +44,6 @@ internal static class Addresses
             _ => room.Name,
         };
 
-    private static string Direct(IEnumerable<string> users) =>
+    public static string Direct(IEnumerable<string> users) =>
         $"direct:{string.Join(',', users.Order(StringComparer.Ordinal))}";
 }
