@@ -50,6 +50,8 @@ fi
   cases timeline.mjs
   cases membership.mjs
   cases recount.mjs
+  cases profiles.mjs
+  cases location.mjs
   cases news.mjs
   cases arrangement.mjs
   cases package.mjs "$work"

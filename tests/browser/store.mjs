@@ -336,6 +336,13 @@ const cases = {
     assert.deepEqual([...new Set(seen.filter(({ online }) => online).map(({ show, text }) => `${show} ${text}`))], ['busy Lunch']);
   },
 
+  async 'a photo arrives without its location'({ bob, key, room }) {
+    room.send('a photo', { files: [new File(['<a exif:GPSLatitude="35,41N">'], 'photo.jpg', { type: 'image/jpeg' })] });
+    await shows(room, ({ messages }) => messages.at(-1).files.length > 0 && messages.at(-1).state === 'sent');
+    const url = await bob.file(key, room.snapshot.messages.at(-1).files[0].id);
+    assert.equal(await (await fetch(url)).text(), '<a exif:GPSLatitude="      ">');
+  },
+
   async 'a position that was read offline is sent later'({ ann, bob, key, tab, room, stop, setOnline }) {
     const { seq } = await bob.say(key, 'second');
     await shows(room, ({ unread }) => unread === 1);

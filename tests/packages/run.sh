@@ -59,7 +59,7 @@ XML
 readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
 sed -i 's|<Nullable>|<BuildProjectReferences>false</BuildProjectReferences>&|' FromProjects/*.csproj # They are built, perhaps with Lint.
 readme readers/FromPackages "$(ours Gateway)"
-sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
+sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR().Services.AddDataProtection().PersistKeysToCluster();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
 # The examples of this manual, and those of the last release's, which must go on compiling.
@@ -106,7 +106,7 @@ serve() { # assembly, name of its log, URL, further arguments
 # As on a machine of its own: another home, where the framework keeps its keys, and another folder.
 readme_node() { # assembly, node, URL
   [ -e "$out/$1.dll" ] && mkdir "$2" || return
-  (cd "$2" && HOME=$PWD Cluster__Secret=a-long-random-text Cluster__Store__Sqlite=../data/cluster.db \
+  (cd "$2" && HOME=$PWD ASPNETCORE_ENVIRONMENT=Development Cluster__Secret=only-for-a-trial Cluster__Store__Sqlite=../data/cluster.db \
     exec dotnet "../$out/$1.dll" --urls "$3" --Cluster:Node:Name "$2") >"log.$2" 2>&1 &
 }
 stop() { kill "$1" && wait "$1"; }

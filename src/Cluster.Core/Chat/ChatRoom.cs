@@ -410,7 +410,7 @@ internal sealed class ChatRoom(string key = "", Bots? bots = null) : IRoomRules
             return RoomRefusal.NotInvited;
         var created = new CreatedEvent(command.User)
         {
-            IsOwned = !isDirect,
+            IsOwned = !isDirect && command is not JoinCommand { CreatesUnowned: true },
             IsByServer = command is JoinCommand { IsByServer: true } or CreateCommand { IsByServer: true },
         };
         if (command is not CreateCommand create)

@@ -133,8 +133,12 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                     Text = command.Keeps.HasFlag(StatusParts.Text) ? before.Text : command.Text,
                 };
 
-                // To others, a user who becomes invisible appears to go offline now.
-                if (status.Show == Availability.Invisible && before.Show != Availability.Invisible)
+                // To others, an online user who becomes invisible appears to go offline now.
+                if (
+                    status.Show == Availability.Invisible
+                    && before.Show != Availability.Invisible
+                    && _directory.IsOnline(command.User)
+                )
                     status = status with { SeenUnixMs = _time.GetUtcNow().ToUnixTimeMilliseconds() };
                 Write(command, status, _store.Save(command.User, status));
                 break;

@@ -5,6 +5,7 @@ using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Hosting;
 
@@ -34,6 +35,8 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
             return;
         if (string.Join('\n', MisspelledKeys.Find(configuration, section, Options)) is { Length: > 0 } errors)
             throw new ClusterStartException(errors);
+        if (context.Services.GetService<IHostEnvironment>()?.IsDevelopment() == false)
+            RejectTrialSettings(configuration);
         if (
             Options.Node is not { Clients: "", DisableLan: false }
             || context.Services.GetService<IClientTransport>() is null
@@ -45,5 +48,17 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
         var linkHost = node.OwnsCluster && NodeLink.TryParse(Options.Node.Link, out var link) ? link.Host : null;
         if (ListenUrl.Derive(configuration["urls"], linkHost) is { Length: > 0 } url)
             node.Capabilities.Add(ChatNode.ListensAt + url);
+    }
+
+    private void RejectTrialSettings(IConfiguration configuration)
+    {
+        var errors = TrialSettings.Find(
+            Options.Secrets.FirstOrDefault(),
+            configuration[$"{section}:Store:Sqlite"],
+            node.Store.File is { } file && !File.Exists(file) ? file : null,
+            AppContext.BaseDirectory
+        );
+        if (string.Join('\n', errors) is { Length: > 0 } text)
+            throw new ClusterStartException(text);
     }
 }

@@ -4,6 +4,7 @@ using ActorCluster.Commands;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Upgrades;
+using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -28,6 +29,9 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, HandshakeFilter>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, SdkCacheFilter>());
         PathBaseCookies.AddTo(services);
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IPostConfigureOptions<CookieAuthenticationOptions>, CookieSignOut>()
+        );
         services.TryAddSingleton<IUserIdChoice, UserIdChoice>();
         services.TryAddSingleton<NoticePolicy>();
         services.TryAddSingleton<INoticePolicy>(provider => provider.GetRequiredService<NoticePolicy>());

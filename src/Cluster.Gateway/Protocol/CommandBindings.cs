@@ -26,7 +26,7 @@ internal static class CommandBindings
         [CommandNames.Create] = new RoomBinding(AddressRequirement.Room, BindCreate),
         [CommandNames.Join] = new RoomBinding(
             AddressRequirement.Room,
-            (user, _) => new JoinCommand(user) { IsAttended = true },
+            (user, frame) => new JoinCommand(user) { IsAttended = true, CreatesUnowned = frame.Fields.IsUnowned },
             RequireValidJoin
         ),
         [CommandNames.Leave] = new RoomBinding(AddressRequirement.Room, (user, frame) =>

@@ -13,9 +13,10 @@ internal static class CommandNames
     /// if the command is a retry. With <c>newest</c>, it starts with that many of the newest items that the user may
     /// read. A room that is already streaming on the connection continues where it is. With <c>ifMember</c>, the
     /// command only starts a chat room's stream: it fails with <c>NotInRoom</c> for a user who is not a member, and
-    /// leaves a hidden conversation hidden. Use that for the rooms of a list, which may be older than a leave.
+    /// leaves a hidden conversation hidden. Use that for the rooms of a list, which may be older than a leave. With
+    /// <c>unowned</c>, a chat room that the join creates has no owner.
     /// </summary>
-    /// <value>A room; optional <c>newest</c> (0 to 500) and <c>"ifMember":true</c>.</value>
+    /// <value>A room; optional <c>newest</c> (0 to 500), <c>"ifMember":true</c> and <c>"unowned":true</c>.</value>
     /// <returns>
     /// <c>seq</c> is the item with which the user's current membership began, <c>head</c> is the room's newest item,
     /// and <c>members</c> is the number of members at that item. <c>after</c> is the <c>seq</c> after which the stream

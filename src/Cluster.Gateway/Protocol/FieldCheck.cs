@@ -36,7 +36,7 @@ internal sealed class FieldCheck
         [CommandNames.Report] = ["seq", "whom", "reason"],
         [CommandNames.Reports] = ["before", "limit"],
         [CommandNames.Decide] = ["report", "delete", "ban", "remove", "since", "until", "reason"],
-        [CommandNames.Join] = ["newest", "ifMember"],
+        [CommandNames.Join] = ["newest", "ifMember", "unowned"],
         [CommandNames.Leave] = ["upTo"],
         [CommandNames.Say] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
         [CommandNames.Append] = ["seq", "piece", "text", "last"],
@@ -170,6 +170,7 @@ internal sealed class FieldCheck
                     or "last"
                     or "onlyMessages"
                     or "ifMember"
+                    or "unowned"
                     or "sharedHistory"
                     or "withLast"
                     or "withReceipts"

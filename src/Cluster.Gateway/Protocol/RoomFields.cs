@@ -38,6 +38,9 @@ internal sealed record RoomFields
     /// <summary>For <c>join</c>: true to only subscribe, which fails for a user who is not a member.</summary>
     public bool IfMember { get; init; }
 
+    /// <inheritdoc cref="Rooms.JoinCommand.CreatesUnowned" />
+    public bool IsUnowned { get; init; }
+
     /// <summary>For <c>leave</c>: the newest item of a conversation that the user has seen.</summary>
     public long UpTo { get; init; } = long.MaxValue;
 
@@ -178,6 +181,7 @@ internal sealed record RoomFields
             Answers = Number("answers", 0, ref error),
             AsOf = Position("asOf", ref error),
             IfMember = Flag("ifMember"),
+            IsUnowned = Flag("unowned"),
             UpTo = Number("upTo", long.MaxValue, ref error),
             Newest = Number("newest", -1, ref error),
             Before = Number("before", 0, ref error),

@@ -76,7 +76,7 @@ export class ActorClusterRoom extends ClientElement {
     const { membership, ending } = this.#lease.conversation;
     const isOutside = ending ? membership.ending !== null : !membership.isStreamed && !membership.isMember;
     if (ending) link.restart();
-    if (isOutside) this.#lease?.conversation.acts.join();
+    if (isOutside) this.#lease?.conversation.acts.join(false, true);
   }
 
   focus() {

@@ -265,6 +265,7 @@ public sealed class ReturnTests(ReturnTests.Node node) : IClassFixture<ReturnTes
         Assert.False((await presence.OfAsync(["shy"]))[0].IsOnline);
 
         await shy.AskAsync(2, """ "cmd":"status","show":"invisible" """);
+        Assert.Null((await presence.OfAsync(["shy"]))[0].LastSeen);
         await presence.SetAsync("shy", Availability.Available);
 
         await Eventually.IsAsync(

@@ -59,7 +59,7 @@ internal sealed record CreatedEvent(string User) : RoomEvent(User)
     /// <inheritdoc cref="JoinCommand.IsAttended" />
     public bool IsAttended { get; init; }
 
-    /// <summary>Whether the user is the room's owner. Rooms that an upgrade has taken over have no owner.</summary>
+    /// <summary>Whether the user is the room's owner. A room may also have no owner from the start.</summary>
     public bool IsOwned { get; init; }
 
     public string Title { get; init; } = "";

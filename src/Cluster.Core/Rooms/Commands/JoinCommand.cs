@@ -24,6 +24,9 @@ internal sealed record JoinCommand(string User) : RoomCommand(User)
     /// </summary>
     public long? GuestLinkGeneration { get; init; }
 
+    /// <summary>Whether a room that this join creates has no owner, because a page merely shows it.</summary>
+    public bool CreatesUnowned { get; init; }
+
     /// <inheritdoc cref="CreatedEvent.IsByServer" />
     public bool IsByServer { get; init; }
 
@@ -66,6 +69,7 @@ internal sealed class JoinCodec : IRoomCodec
                     Attended = join.IsAttended,
                     Device = join.Device,
                     ByServer = join.IsByServer,
+                    Off = join.CreatesUnowned,
                     // A join has no target, so this field carries the link's generation plus 1, or 0 without a link.
                     TargetSeq = join.GuestLinkGeneration + 1 ?? 0,
                 },
@@ -75,6 +79,7 @@ internal sealed class JoinCodec : IRoomCodec
                     IsAttended = wire.Attended,
                     Device = wire.Device,
                     IsByServer = wire.ByServer,
+                    CreatesUnowned = wire.Off,
                     GuestLinkGeneration = wire.TargetSeq > 0 ? wire.TargetSeq - 1 : null,
                 }
         );

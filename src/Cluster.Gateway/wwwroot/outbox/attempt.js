@@ -4,6 +4,7 @@ import { ClusterClientError, addressOf } from '../actor-cluster-client.js';
 import { SIGNAL, run } from '../store/client-keys.js';
 import { isDoneAlready, lastSeenIn } from './commands.js';
 import { hasLostFiles, needsUpload } from './queue.js';
+import { withoutLocation } from './location.js';
 import { withThumbnail } from './thumbnail.js';
 
 /** @import { ClusterClient } from '../actor-cluster-client.js' */
@@ -114,8 +115,8 @@ function checkAge({ at }) {
  * @param {MessageEntry} entry
  * @param {AbortSignal} signal
  */
-function upload(client, queue, entry, signal) {
-  const { files } = entry.draft;
+async function upload(client, queue, entry, signal) {
+  const files = await Promise.all(entry.draft.files.map(withoutLocation));
   const sent = files.map(() => 0);
   const total = files.reduce((sum, file) => sum + file.size, 0);
   return Promise.all(files.map((file, index) => client.attach(entry.room, file, {

@@ -20,6 +20,7 @@
  * @property {string} [title]
  * @property {string} [topic]
  * @property {boolean} [sharedHistory]
+ * @property {boolean} [unowned]
  * @property {string} [act]
  * @property {string} [whom]
  * @property {string} [show]

@@ -93,8 +93,11 @@ export class Acts {
     return all;
   }
 
-  /** @param {boolean} isVisit */
-  join(isVisit = false) {
+  /**
+   * @param {boolean} isVisit
+   * @param {boolean} unowned The page has chosen the room, so its user does not own it if it is new.
+   */
+  join(isVisit = false, unowned = isVisit) {
     const { queue, connection } = this.#store;
     const last = queue.waiting.findLast(entry => entry.room === this.#room && changesMembership(entry));
     if (last?.command && (opensRoom(last) || isVisit)) {
@@ -106,7 +109,8 @@ export class Acts {
       room.ending = null;
       connection.list.changed(room);
     }
-    return outcomeOf(this.#sender.command(this.#room, { kind: 'join', fields: { newest: HISTORY_ITEMS }, isVisit }, this.#title));
+    const fields = { newest: HISTORY_ITEMS, ...(unowned && { unowned }) };
+    return outcomeOf(this.#sender.command(this.#room, { kind: 'join', fields, isVisit }, this.#title));
   }
 
   /** @param {Pick<Fields, 'title' | 'topic' | 'sharedHistory'>} fields */

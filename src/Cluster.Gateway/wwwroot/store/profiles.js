@@ -81,6 +81,18 @@ export class Profiles {
   cached(user) { return this.#cache.get(user) ?? { user, displayName: user }; }
 
   /**
+   * The id of the one user whom this page shows by a name; else the name itself.
+   * A server without a user directory would take any name for an id.
+   * @param {string} name
+   */
+  userNamed(name) {
+    const typed = folded(name.trim());
+    if (this.all.some(({ user }) => folded(user) === typed)) return name;
+    const named = this.all.filter(({ user, displayName }) => [displayName, `${displayName} (${user})`].map(folded).includes(typed));
+    return named.length === 1 ? named[0].user : name;
+  }
+
+  /**
    * The users whom a message can have mentioned, with the names that they had then.
    * @param {number} at
    */

@@ -6,10 +6,11 @@
  * @param {{user: Value, whom: Value, text: Value}} values
  * @param {import('./words.js').Words} words
  */
-export function sentenceOf({ kind, user, act, whom, text, off, joined, left }, values, { tNodes }) {
+export function sentenceOf({ kind, user, act, whom, text, off, joined, left, sharedHistory }, values, { tNodes }) {
   switch (act ?? kind) {
     case 'digest': return tNodes('{joined} joined, {left} left', { joined, left });
-    case 'created': return tNodes('{user} made the room', values);
+    case 'created': return sharedHistory
+      ? tNodes('{user} made the room. Whoever is invited can read all of its messages.', values) : tNodes('{user} made the room', values);
     case 'joined': return tNodes('{user} joined', values);
     case 'left': return tNodes('{user} left', values);
     case 'blocked': return off ? tNodes('{user} ended the block', values) : tNodes('{user} blocked further messages', values);

@@ -72,8 +72,9 @@ export class Details {
     });
     this.node.addEventListener('submit', event => {
       event.preventDefault();
+      const change = event.submitter?.getAttribute('value') ?? 'invite';
       if (event.target === parts.naming) this.#rename();
-      else if (act(() => acts.do(event.submitter?.getAttribute('value') ?? 'invite', { whom: this.#whom() }))) whom.value = '';
+      else if (act(() => acts.do(change, { whom: this.#context.conversation.profiles.userNamed(this.#whom()) }))) whom.value = '';
     });
     this.#members.show(conversation);
   }

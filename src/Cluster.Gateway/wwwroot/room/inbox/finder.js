@@ -145,7 +145,7 @@ export class Finder {
       if (error.code !== 'BadCommand') throw error;
       return { profiles: [], unknown: [name] }; // It cannot be an id.
     });
-    return unknown?.length ? null : profiles[0]?.user ?? name;
+    return unknown?.length ? null : profiles[0]?.user ?? this.#store.connection.profiles.userNamed(name);
   }
 
   /**
@@ -228,7 +228,10 @@ export class Finder {
     }
     const holds = this.#listener.beginChoice();
     const key = way === 'direct' ? directRoom(await this.#userOf(name) ?? name) : await this.#publicRoom(name);
-    return holds() ? this.#open(key) : undefined;
+    if (!holds()) return undefined;
+    // Merely opening a new room would leave it without an owner.
+    if (way !== 'direct' && !this.#store.connection.list.entryOf(key).isListed) this.#store.actsIn(key).join();
+    return this.#open(key);
   }
 
   /** @param {string} text Returns an existing public room, if its name differs only in case, width or accents; or else a new one. */

@@ -269,6 +269,8 @@ export default {
   '{user} left': '{user} hat den Raum verlassen',
   '{user} lifted the ban on {whom}': '{user} hat die Verbannung von {whom} aufgehoben',
   '{user} made the room': '{user} hat den Raum erstellt',
+  '{user} made the room. Whoever is invited can read all of its messages.':
+    '{user} hat den Raum erstellt. Wer eingeladen wird, kann alle Nachrichten darin lesen.',
   '{user} made {whom} a guest': '{user} hat {whom} zum Gast gemacht',
   '{user} made {whom} a moderator': '{user} hat {whom} zum Moderator gemacht',
   '{user} made {whom} a plain member': '{user} hat {whom} zum einfachen Mitglied gemacht',

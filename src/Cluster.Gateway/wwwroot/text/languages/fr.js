@@ -269,6 +269,8 @@ export default {
   '{user} left': '{user} a quitté le salon',
   '{user} lifted the ban on {whom}': '{user} a levé le bannissement de {whom}',
   '{user} made the room': '{user} a créé le salon',
+  '{user} made the room. Whoever is invited can read all of its messages.':
+    '{user} a créé le salon. Toute personne invitée peut en lire tous les messages.',
   '{user} made {whom} a guest': '{user} a donné le rôle d’invité à {whom}',
   '{user} made {whom} a moderator': '{user} a nommé {whom} modérateur',
   '{user} made {whom} a plain member': '{user} a rendu {whom} simple membre',

@@ -263,6 +263,8 @@ export default {
   '{user} left': '{user}さんが退出しました',
   '{user} lifted the ban on {whom}': '{user}さんが{whom}さんの参加禁止を解除しました',
   '{user} made the room': '{user}さんがルームを作成しました',
+  '{user} made the room. Whoever is invited can read all of its messages.':
+    '{user}さんがルームを作成しました。招待された人はすべてのメッセージを読めます。',
   '{user} made {whom} a guest': '{user}さんが{whom}さんをゲストにしました',
   '{user} made {whom} a moderator': '{user}さんが{whom}さんをモデレーターにしました',
   '{user} made {whom} a plain member': '{user}さんが{whom}さんを一般メンバーにしました',

@@ -1,0 +1,17 @@
+// Whom a typed name means to a page.
+
+import assert from 'node:assert/strict';
+import { Profiles } from '../../src/Cluster.Gateway/wwwroot/store/profiles.js';
+import { runCases } from './cases.mjs';
+
+await runCases({
+  async 'a shown name means its one user, and never takes the place of an id'() {
+    const names = { 101: 'Ann', 102: 'Ann', 103: 'Carl', 104: '103' };
+    const client = { users: async users => ({ profiles: users.map(user => ({ user, displayName: names[user] })) }) };
+    const profiles = new Profiles(client, () => {});
+    for (const user of Object.keys(names)) profiles.want(user);
+    await profiles.loaded();
+    const typed = [' carl', 'Ann', 'Ann (102)', '103', 'Eve'];
+    assert.deepEqual(typed.map(name => profiles.userNamed(name)), ['103', 'Ann', '102', '103', 'Eve']);
+  },
+});
