@@ -103,8 +103,14 @@ public sealed class LinkCutTests(ITestOutputHelper output)
         var nodes = await net.StartInOrderAsync("ann", "bob");
         await net.JoinRoomsAsync(nodes[0]);
 
-        var remote = (IRemoteActorRefProvider)((ExtendedActorSystem)nodes[0].System).Provider;
-        await remote.Transport.ManagementCommand(fault(new Address("akka", "collab", "127.0.0.1", nodes[1].Port)));
+        // Akka's faults leave the socket open, so each end needs its own.
+        await Task.WhenAll(
+            nodes.Zip(Enumerable.Reverse(nodes), (node, peer) =>
+                ((IRemoteActorRefProvider)((ExtendedActorSystem)node.System).Provider).Transport.ManagementCommand(
+                    fault(new Address("akka", "collab", "127.0.0.1", peer.Port))
+                )
+            )
+        );
         await net.NotedAsync("Disassociated");
 
         foreach (var node in nodes)
