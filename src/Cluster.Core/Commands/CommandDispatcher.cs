@@ -12,6 +12,7 @@ namespace ActorCluster.Commands;
 internal sealed class CommandDispatcher(IChatHost host)
 {
     private readonly CallOrder<(string User, string Room)> _order = new();
+    private readonly CallOrder<(string User, string Room)> _writes = new();
     private readonly StateEffects _effects = new(host);
 
     /// <summary>Forwards signalling requests to media servers; null if this node reaches none.</summary>
@@ -138,6 +139,7 @@ internal sealed class CommandDispatcher(IChatHost host)
         new(caller, host, Media, Users)
         {
             Authorizer = caller.IsTrusted ? null : Authorizer,
+            Writes = _writes,
             ListsRooms = ListsRooms,
             GuestLinks = GuestLinks,
             Filters = Filters,

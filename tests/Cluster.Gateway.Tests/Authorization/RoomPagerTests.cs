@@ -28,7 +28,10 @@ public sealed class RoomPagerTests
             NullLogger.Instance
         );
         var caller = new Caller("zeta.zoe", new ClaimsPrincipal(new ClaimsIdentity([new Claim("tenant", "zeta")])));
-        _scroll = new RoomPager(new RequestContext(caller, null!, null, null) { Authorizer = authorizer }, ReadAsync)
+        _scroll = new RoomPager(
+            new RequestContext(caller, null!, null, null) { Authorizer = authorizer, Writes = new() },
+            ReadAsync
+        )
         {
             Effects = RoomEffects.List,
         };

@@ -27,7 +27,12 @@ internal sealed record NotifyRequest(string Room, NotifyLevel? Level, long? Mute
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
         var user = context.Caller.User;
-        if ((await context.Host.MembershipAsync(Room!, user).ConfigureAwait(false)).JoinedSeq == 0)
+
+        // A room that is moving answers in any order, and the choice of a page that has closed must not win.
+        using var turn = context.Writes.Enter((user, Room!));
+        var membership = context.Host.MembershipAsync(Room!, user);
+        await turn.Ready.ConfigureAwait(false);
+        if ((await membership.ConfigureAwait(false)).JoinedSeq == 0)
             return Rejections.Of(RoomRefusal.NotInRoom, Room!);
         if (!await context.Host.Store.SetNotifyAsync(Room!, user, Level, MutedUntilUnixMs, Id).ConfigureAwait(false))
             return Rejections.DatabaseUnavailable();

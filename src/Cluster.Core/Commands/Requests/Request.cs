@@ -42,6 +42,9 @@ internal readonly record struct RequestContext(Caller Caller, IChatHost Host, IM
     /// <summary>Checks the application's policy; null if the application has none, or is itself the caller.</summary>
     public Authorizer? Authorizer { get; init; }
 
+    /// <summary>Orders the writes of a user for a room that do not pass that room's actor.</summary>
+    public required CallOrder<(string User, string Room)> Writes { get; init; }
+
     /// <inheritdoc cref="CommandDispatcher.ListsRooms" />
     public bool ListsRooms { get; init; }
 
