@@ -47,6 +47,5 @@ internal sealed class BackupsFeature : NodeFeature
     public override void Configure(NodeContext context)
     {
         _tasks = context.Tasks;
-        _calendar?.LogNumberedDays(context.Log, "Cluster:Backup:Schedule", TimeProvider.System.GetUtcNow());
     }
 }

@@ -154,7 +154,8 @@ public interface IConferences
     /// <see cref="ConferenceAct.RevokeLinks"/>.
     /// </returns>
     /// <exception cref="ChatRoomException">
-    /// The user is not a host, the expiry is out of range, or no reply arrived in time.
+    /// This node's gateway allows no guests, the user is not a host, the expiry is out of range, or no reply arrived in
+    /// time.
     /// </exception>
     Task<string> CreateGuestLinkAsync(
         string conference,

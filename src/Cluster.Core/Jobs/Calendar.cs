@@ -1,10 +1,9 @@
-using Microsoft.Extensions.Logging;
 using Quartz;
 
 namespace ActorCluster.Jobs;
 
 /// <summary>Computes the times that a Quartz cron expression describes in a time zone.</summary>
-internal sealed partial class Calendar(string cron, TimeZoneInfo zone)
+internal sealed class Calendar(string cron, TimeZoneInfo zone)
 {
     private readonly CronExpression _expression = new(cron, zone);
 
@@ -14,6 +13,12 @@ internal sealed partial class Calendar(string cron, TimeZoneInfo zone)
     /// </summary>
     public static string? Validate(string cron, DateTimeOffset now)
     {
+        // Quartz counts from 1 for Sunday, and the cron of Unix from 1 for Monday.
+        if (
+            cron.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is [_, _, _, _, _, var weekday, ..]
+            && weekday.Split('#')[0].Any(char.IsDigit)
+        )
+            return $"'{cron}', whose weekday 1 would be Sunday; give weekdays by name, such as MON-FRI or FRI#3";
         try
         {
             return new Calendar(cron, TimeZoneInfo.Utc).After(now) is null ? Describe("never occurs") : null;
@@ -29,39 +34,6 @@ internal sealed partial class Calendar(string cron, TimeZoneInfo zone)
 
     /// <summary>Returns the first time after a moment, or null if there is none.</summary>
     public DateTimeOffset? After(DateTimeOffset moment) => _expression.GetNextValidTimeAfter(moment);
-
-    /// <summary>
-    /// Names the weekdays of the next year's times, if the expression gives weekdays by number, and otherwise returns
-    /// null. Quartz counts from 1 for Sunday, unlike the cron of Unix.
-    /// </summary>
-    public string? DescribeNumberedDays(DateTimeOffset now)
-    {
-        if (
-            cron.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is not [_, _, _, _, _, var weekday, ..]
-            || !weekday.Split('#')[0].Any(char.IsDigit)
-        )
-            return null;
-        var days = Enumerable.Range(0, 366).Select(day => After(now.AddDays(day))).OfType<DateTimeOffset>();
-        return string.Join(", ", days.Select(due => TimeZoneInfo.ConvertTime(due, zone).DayOfWeek).Distinct().Order());
-    }
-
-    /// <summary>Logs the weekdays, if the expression gives them by number.</summary>
-    /// <param name="log">The node's log.</param>
-    /// <param name="key">The setting that has the expression.</param>
-    /// <param name="now">The current time.</param>
-    public void LogNumberedDays(ILogger log, string key, DateTimeOffset now)
-    {
-        if (DescribeNumberedDays(now) is { Length: > 0 } days)
-            LogDays(log, key, cron, days);
-    }
-
-    [LoggerMessage(
-        1704,
-        LogLevel.Information,
-        "{Key} is '{Cron}', which runs on {Days}. Weekday 1 is Sunday; names such as MON-FRI avoid the doubt.",
-        EventName = "NumberedDays"
-    )]
-    private static partial void LogDays(ILogger log, string key, string cron, string days);
 
     public IEnumerable<DateTimeOffset> Between(DateTimeOffset after, DateTimeOffset upTo)
     {

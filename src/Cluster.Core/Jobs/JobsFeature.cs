@@ -89,12 +89,6 @@ internal sealed class JobsFeature(
             );
         }
 
-        foreach (var (name, schedule) in schedules)
-            new Calendar(schedule.Cron, ZoneNames.Find(schedule.Zone)!).LogNumberedDays(
-                context.Log,
-                $"Cluster:Schedules:{name}:Cron",
-                node.Clock.GetUtcNow()
-            );
         foreach (var (name, configured) in configuredKinds)
         {
             var kind = KindNamed(name) ?? name;

@@ -36,6 +36,7 @@ internal sealed class RoomsFeature(
         new("inbox", 1, store => [.. RoomStarts.Statements(store), .. NotifyChoices.Statements(store)]),
         new("inbox", 2, NotifyCommands.Statements),
         new("names", 1, DirectoryNames.Statements),
+        new("name-index", 1, DisplayNames.IndexStatements),
         new("threads", 1, store => new ReplyTable(store).Statements),
     ];
 

@@ -10,7 +10,12 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal class UserCall(ClusterGateway gateway, Credentials credentials)
 {
-    private readonly ClientNames _names = new(credentials.User!, gateway.Host, gateway.Dispatcher.Users);
+    private readonly ClientNames _names = new(
+        credentials.User!,
+        gateway.Host,
+        gateway.Dispatcher.Users,
+        gateway.MistakenNames
+    );
 
     public ClusterGateway Gateway { get; } = gateway;
 

@@ -19,10 +19,13 @@ public static class ClusterDataProtection
     /// over.
     /// </summary>
     /// <remarks>
-    /// Data that was protected before the application began to call this method can no longer be read, so users must
-    /// sign in again. JSON Web Tokens do not use Data Protection, and do not need this method. When
-    /// <see cref="IKeyManager"/> creates or revokes a key, the call either stores the change or throws. Other nodes see
-    /// the change in about a second.
+    /// The machine's own keys are not copied, because its other applications share them. So users must sign in again,
+    /// and other data that those keys protect cannot be read. If the application already has a place for its keys, the
+    /// start fails. JSON Web Tokens do not use Data Protection, and do not need this method.
+    /// <para>
+    /// When <see cref="IKeyManager"/> creates or revokes a key, the call either stores the change or throws. Other
+    /// nodes see the change in about a second.
+    /// </para>
     /// <para>
     /// A revocation date more than five minutes ahead is rejected, because no user could sign in until then. A token
     /// with an unknown key makes a node check the database at once. A node that cannot reach the database uses the keys
@@ -35,7 +38,19 @@ public static class ClusterDataProtection
         builder.Services.AddClusterServices();
         builder
             .Services.AddOptions<KeyManagementOptions>()
-            .Configure<IServiceProvider>((keys, services) => CreateRepository(services).UseIn(keys));
+            .Configure<IServiceProvider>(
+                (keys, services) =>
+                {
+                    if (keys.XmlRepository is not (null or KeyRepository))
+                        throw new ClusterStartException(
+                            $"The keys of Data Protection are already kept in a {keys.XmlRepository.GetType().Name}, "
+                                + "and PersistKeysToCluster would make all that they protect unreadable. Remove it, "
+                                + "and let all nodes reach those keys; or remove the other call."
+                        );
+                    CreateRepository(services).UseIn(keys);
+                }
+            )
+            .ValidateOnStart();
         builder
             .Services.AddOptions<DataProtectionOptions>()
             .PostConfigure<IHostEnvironment>(

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
+using ActorCluster.Conferences;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Upgrades;
@@ -32,7 +33,8 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IPostConfigureOptions<CookieAuthenticationOptions>, CookieSignOut>()
         );
-        services.TryAddSingleton<IUserIdChoice, UserIdChoice>();
+        services.TryAddSingleton<IUserIdChoice, GatewayChoices>();
+        services.TryAddSingleton<IGuestChoice, GatewayChoices>();
         services.TryAddSingleton<NoticePolicy>();
         services.TryAddSingleton<INoticePolicy>(provider => provider.GetRequiredService<NoticePolicy>());
         services.TryAddSingleton<ApiLimits>();

@@ -21,6 +21,12 @@ internal sealed class FieldCheck
     /// <summary>The settings of a scheduled conference.</summary>
     private static readonly string[] s_plan = ["starts", "expected", "peopleMax", "lobby", "webinar", "media"];
 
+    /// <summary>
+    /// Fields by which a client would limit who may enter, or how long something lasts. To ignore one would allow more
+    /// than was asked for.
+    /// </summary>
+    private static readonly string[] s_restrictions = ["lobby", "peopleMax", "webinar", "password", "until"];
+
     /// <summary>The fields that filter a search.</summary>
     private static readonly string[] s_filters = ["since", "until", "author"];
 
@@ -224,9 +230,19 @@ internal sealed class FieldCheck
             (CommandNames.Create, _)
                 when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>
                 $"{name} would be ignored; use schedule.",
+            (CommandNames.Create, "isPrivate")
+                when IsSet(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Public =>
+                "isPrivate would be ignored; address the room as private.",
+            (CommandNames.Edit, "files") => "files would be ignored; an edit keeps the message's files.",
+            _ when IsRestriction(name) => $"{name} would be ignored; this command has no such limit.",
             _ => null,
         };
     }
+
+    private bool IsRestriction(string name) =>
+        CommandBindings.Find(_command.Name) is RoomBinding
+        && IsSet(name)
+        && s_restrictions.Any(field => InputMistakes.IsSynonym(name, field));
 
     /// <summary>
     /// Returns the field whose accidental omission would be harmful, because the command would then clear a stored

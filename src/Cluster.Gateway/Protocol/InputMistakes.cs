@@ -47,14 +47,18 @@ internal static class InputMistakes
     /// Returns true if an unknown name probably means the given field: it is a synonym, differs in case or separators,
     /// or is one letter off.
     /// </summary>
-    public static bool IsMisspelling(string given, string field)
-    {
-        if (given.Length > QuotedMax)
-            return false;
-        var normalized = string.Concat(given.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
-        return s_synonyms.GetValueOrDefault(normalized) == field
-            || (!s_realWords.Contains(normalized) && IsOneEditFrom(normalized, field.ToLowerInvariant()));
-    }
+    public static bool IsMisspelling(string given, string field) =>
+        given.Length <= QuotedMax
+        && (
+            IsSynonym(given, field)
+            || (Normalize(given) is var name && !s_realWords.Contains(name) && IsOneEditFrom(name, Normalize(field)))
+        );
+
+    /// <summary>Returns true if a name is the field's, in any case and with any separators, or is a synonym.</summary>
+    public static bool IsSynonym(string given, string field) =>
+        given.Length <= QuotedMax
+        && Normalize(given) is var name
+        && (name == Normalize(field) || s_synonyms.GetValueOrDefault(name) == field);
 
     /// <summary>
     /// Returns true unless the value is an empty or default value. Some clients always send all fields, with the
@@ -83,6 +87,9 @@ internal static class InputMistakes
     /// <summary>Puts client input in quotes for an error message, and truncates it if it is long.</summary>
     public static string Quoted(string text) =>
         $"'{string.Concat(text.EnumerateRunes().Take(QuotedMax))}{(text.Length > QuotedMax ? "…" : "")}'";
+
+    private static string Normalize(string name) =>
+        string.Concat(name.Where(c => c is not ('_' or '-' or ' '))).ToLowerInvariant();
 
     /// <summary>
     /// Returns true if the strings are equal, or if one letter is added, missing, wrong or swapped with the next.

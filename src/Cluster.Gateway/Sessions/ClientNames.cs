@@ -17,7 +17,8 @@ namespace ActorCluster.Gateway;
 /// <param name="directory">
 /// The application's user directory. If it is null, user names are used as ids unchanged.
 /// </param>
-internal sealed class ClientNames(string user, IChatHost host, UserLookup? directory)
+/// <param name="mistakes">Checks those names, in place of a directory.</param>
+internal sealed class ClientNames(string user, IChatHost host, UserLookup? directory, MistakenNames? mistakes)
 {
     /// <summary>The maximum number of entries in the cache of direct conversation partners.</summary>
     private const int PartnersMax = 2 * GatewayLimits.RoomsPerSession;
@@ -103,22 +104,25 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     /// <summary>
     /// Returns true if the command contains a user name that <see cref="ResolveAsync"/> must look up.
     /// </summary>
-    public bool NeedsDirectory(ClientFrame.Command command) =>
-        directory is not null
-        && (
-            (command.Room is { } room && IsUnresolved(room))
-            || (command.Name == CommandNames.Do && TargetUserOf(command).Length > 0)
-            || HasUsers(command)
-            || HasAuthor(command)
-            || ErasedRecipientOf(command) is not null
-        );
+    public bool NeedsLookup(ClientFrame.Command command) =>
+        directory is null
+            ? mistakes?.UncheckedNameIn(command) is not null
+            : (
+                (command.Room is { } room && IsUnresolved(room))
+                || (command.Name == CommandNames.Do && TargetUserOf(command).Length > 0)
+                || HasUsers(command)
+                || HasAuthor(command)
+                || ErasedRecipientOf(command) is not null
+            );
 
     /// <summary>
     /// Returns the command with user ids in place of names, or a rejection if a required user is unknown.
     /// </summary>
     public async Task<Result<ClientFrame.Command>> ResolveAsync(Caller caller, ClientFrame.Command command)
     {
-        if (!NeedsDirectory(command))
+        if (mistakes?.UncheckedNameIn(command) is { } name)
+            return await mistakes.CheckAsync(caller, name).ConfigureAwait(false) ?? Result.Of(command);
+        if (directory is null || !NeedsLookup(command))
             return Result.Of(command);
         // A conversation with a deleted user can still be read, but not written to.
         if (
@@ -129,7 +133,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
             return UserLookup.Unknown(RoomKey.NameOf(room));
         if (ErasedRecipientOf(command) is { } erased)
         {
-            var recipients = await directory!.ResolveAsync(caller, [erased]).ConfigureAwait(false);
+            var recipients = await directory.ResolveAsync(caller, [erased]).ConfigureAwait(false);
             if (recipients.GetValueOrDefault(erased) != erased)
                 return UserLookup.Unknown(RoomKey.NameOf(command.Room!));
         }
@@ -138,7 +142,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         // deleted.
         if (HasAuthor(command))
         {
-            var authors = await directory!.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false);
+            var authors = await directory.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false);
             if (authors.Values.FirstOrDefault() is { } author)
                 return Result.Of(command with { Fields = command.Fields with { Author = author } });
         }

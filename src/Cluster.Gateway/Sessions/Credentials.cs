@@ -19,6 +19,10 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
     private const string ShortTypeProperty =
         "http://schemas.xmlsoap.org/ws/2005/05/identity/claimproperties/ShortTypeName";
 
+    private const string AddressAsId =
+        "The sign-in has only a name that looks like an email address, which all users would see as its id. Add a "
+        + "claim sub with an id that never changes, or set UserIdClaim in AddClusterGateway.";
+
     /// <summary>The user id; null if the principal has no valid one.</summary>
     public string? User { get; init; }
 
@@ -47,6 +51,8 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var user = options.AccountIdOf?.Invoke(principal) ?? FindUserId(principal, options.UserIdClaim);
         if (user is null || !ChatNames.IsUser(user))
             return new(principal, expiry) { Error = DescribeMissingUser(context, options) };
+        if (options.UserIdClaim is null && IsOnlyAnAddress(user, principal))
+            return new(principal, expiry) { Error = AddressAsId };
         var displayNameClaim = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
         var displayName =
             displayNameClaim.Length > 0 && FindClaimValue(principal, displayNameClaim) is { } value
@@ -79,6 +85,11 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
                 + $"in '{options.UserIdClaim ?? "sub' or 'Identity.Name"}'; "
                 + "sign in with one, or set UserIdClaim in AddClusterGateway."
             : DescribeRejection(context.Request);
+
+    private static bool IsOnlyAnAddress(string user, ClaimsPrincipal principal) =>
+        user == principal.Identity?.Name
+        && user.Contains('@', StringComparison.Ordinal)
+        && FindClaimValue(principal, "sub") is null;
 
     private static string? FindUserId(ClaimsPrincipal principal, string? claim) =>
         claim switch

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using ActorCluster.Commands;
 using ActorCluster.Sessions;
 
@@ -12,12 +11,9 @@ internal sealed class DisplayNameWriter(
     TimeProvider time
 )
 {
-    private const int CachedMax = 20_000;
-    private static readonly TimeSpan s_cacheLifetime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>The name that was last stored for each user, with the monotonic timestamp of that write.</summary>
-    private readonly ConcurrentDictionary<string, (string Name, long At)> _written = new(StringComparer.Ordinal);
+    private readonly RecentValues _written = new(time);
 
     /// <summary>The latest request for the bots' names, and its monotonic timestamp.</summary>
     private Task<bool>? _botsDescribed;
@@ -33,13 +29,7 @@ internal sealed class DisplayNameWriter(
             await StoreBotNamesAsync(credentials.ToCaller())
                 .WaitAsync(s_writeTimeout)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (credentials is not { User: { } user, DisplayName: { } name })
-            return;
-        if (
-            _written.TryGetValue(user, out var last)
-            && last.Name == name
-            && time.GetElapsedTime(last.At) < s_cacheLifetime
-        )
+        if (credentials is not { User: { } user, DisplayName: { } name } || _written.Has(user, name))
             return;
         await WriteAsync(user, name).WaitAsync(s_writeTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -47,7 +37,7 @@ internal sealed class DisplayNameWriter(
     /// <summary>
     /// Removes a user from the cache after their stored name was deleted, so that the next sign-in writes it again.
     /// </summary>
-    public void Forget(string user) => _written.TryRemove(user, out _);
+    public void Forget(string user) => _written.Forget(user);
 
     /// <summary>
     /// Bots do not sign in, so their names are requested from the directory on a user's behalf, which stores them.
@@ -57,7 +47,7 @@ internal sealed class DisplayNameWriter(
     {
         var hasFailed =
             _botsDescribed is null or { IsFaulted: true } or { IsCompletedSuccessfully: true, Result: false };
-        if (hasFailed || time.GetElapsedTime(_botsDescribedAt) >= s_cacheLifetime)
+        if (hasFailed || time.GetElapsedTime(_botsDescribedAt) >= RecentValues.Lifetime)
         {
             _botsDescribedAt = time.GetTimestamp();
             _botsDescribed = DescribeAsync();
@@ -87,8 +77,6 @@ internal sealed class DisplayNameWriter(
             clients?.NotifyProfileChanged(user);
         }
 
-        if (_written.Count >= CachedMax)
-            _written.Clear();
-        _written[user] = (name, time.GetTimestamp());
+        _written.Set(user, name);
     }
 }

@@ -1,10 +1,13 @@
+using ActorCluster.Conferences;
 using ActorCluster.Upgrades;
 using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Tells the node whether the application has chosen its users' ids.</summary>
-internal sealed class UserIdChoice(IOptions<ClusterGatewayOptions> options) : IUserIdChoice
+/// <summary>Tells the node what the application has chosen in the gateway's options.</summary>
+internal sealed class GatewayChoices(IOptions<ClusterGatewayOptions> options) : IUserIdChoice, IGuestChoice
 {
-    public bool IsDefault => options.Value.UserIdClaim is null;
+    bool IUserIdChoice.IsDefault => options.Value.UserIdClaim is null;
+
+    public bool AllowsGuests => options.Value.AllowsGuests;
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Security.Claims;
 using System.Security.Cryptography;
 using ActorCluster.Admin;
@@ -21,15 +20,13 @@ internal sealed class NoticePolicy(
     IOptions<ClusterGatewayOptions> options
 ) : INoticePolicy
 {
-    private const int RememberedMax = 20_000;
-    private const int RewriteAfterMs = 300_000;
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly Lazy<SecretBox> _box = new(() => new(string.Join(',', node.Secrets), "actorcluster claims v1"));
     private readonly Lazy<Authorizer?> _authorizer = new(() => RoomPolicyAdapter.CreateAuthorizer(services, node));
 
-    /// <summary>The hash of the claims that this node last stored for each user, and when.</summary>
-    private readonly ConcurrentDictionary<string, (string Hash, long At)> _written = [];
+    /// <summary>The hash of the claims that this node last stored for each user.</summary>
+    private readonly RecentValues _written = new(TimeProvider.System);
 
     /// <summary>Whether the application has a handler or a webhook for notices or missed messages.</summary>
     public bool IsAsked => services.GetRequiredService<FeedFeature>().AsksPolicy;
@@ -57,24 +54,20 @@ internal sealed class NoticePolicy(
             return;
         var claims = Encode(credentials.Principal);
         var hash = Convert.ToBase64String(SHA256.HashData(claims));
-        var now = Environment.TickCount64;
-        if (_written.TryGetValue(user, out var last) && last.Hash == hash && now - last.At < RewriteAfterMs)
+        if (_written.Has(user, hash))
             return;
         await WriteAsync().WaitAsync(s_writeTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         async Task WriteAsync()
         {
             var data = _box.Value.Encrypt(Convert.ToBase64String(claims));
-            if (!await host.Store.SetClaimsAsync(user, data).ConfigureAwait(false))
-                return;
-            if (_written.Count >= RememberedMax)
-                _written.Clear();
-            _written[user] = (hash, now);
+            if (await host.Store.SetClaimsAsync(user, data).ConfigureAwait(false))
+                _written.Set(user, hash);
         }
     }
 
     /// <summary>Makes a user's next sign-in store their claims again, after an erasure has deleted them.</summary>
-    public void Forget(string user) => _written.TryRemove(user, out _);
+    public void Forget(string user) => _written.Forget(user);
 
     private static byte[] Encode(ClaimsPrincipal principal)
     {

@@ -90,6 +90,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
+        MistakenNames = Dispatcher.Users is null ? new(host, Dispatcher, _time) : null;
         _displayNames = new DisplayNameWriter(host, Dispatcher, services.GetService<IClientSessions>(), _time);
         if (Dispatcher.Authorizer is not null && services.GetService<NoticePolicy>() is { IsAsked: true } notices)
             _notices = notices;
@@ -152,6 +153,9 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
 
     /// <summary>The dispatcher for all clients of this node, which therefore share its rate limits.</summary>
     public CommandDispatcher Dispatcher { get; }
+
+    /// <summary>Null if the application has a user directory.</summary>
+    public MistakenNames? MistakenNames { get; }
 
     /// <summary>Serves uploads and downloads; null if the node has no file store.</summary>
     public FileUrlService? Files { get; }

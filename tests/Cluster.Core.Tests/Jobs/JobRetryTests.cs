@@ -46,15 +46,20 @@ public sealed class JobRetryTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("0 0 9 * * 1-5", "Sunday, Monday, Tuesday, Wednesday, Thursday")]
-    [InlineData("0 30 23 ? * 6#3", "Friday")]
-    [InlineData("0 0 9 ? * MON-FRI", null)]
-    [InlineData("0 0 9 ? * FRI#2", null)]
-    public void Numbered_weekdays_are_named(string cron, string? days) =>
-        Assert.Equal(
-            days,
-            new Calendar(cron, ZoneNames.Find("Asia/Tokyo")!).DescribeNumberedDays(DateTimeOffset.UtcNow)
-        );
+    [InlineData("0 0 9 * * 1-5", true)]
+    [InlineData("0 30 23 ? * 6#3", true)]
+    [InlineData("0 30 23 ? * 6L", true)]
+    [InlineData("0 0 9 ? * MON-FRI", false)]
+    [InlineData("0 0 9 ? * FRI#2", false)]
+    [InlineData("0 0 9 ? * FRIL", false)]
+    [InlineData("0 0 9 1 * ? 2099", false)]
+    public void Numbered_weekdays_are_rejected_because_Unix_counts_them_differently(string cron, bool isRejected)
+    {
+        var error = Calendar.Validate(cron, DateTimeOffset.UtcNow);
+
+        Assert.Equal(isRejected, error is not null);
+        Assert.Contains("MON-FRI", error ?? "MON-FRI", StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task Failures_are_logged_with_their_cause_are_a_condition_and_are_retried_by_kind()

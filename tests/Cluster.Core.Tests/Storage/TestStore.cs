@@ -87,6 +87,7 @@ internal sealed class TestStore : IDisposable
                     .. DirectoryNames.Statements(Address),
                     .. RoomSchema.ForConversations(Address),
                     .. RoomSchema.ForBlockers(Address),
+                    .. DisplayNames.IndexStatements(Address),
                     .. FileTables.Statements(Address),
                     .. FileTables.StatementsForStores(Address),
                     .. FileTables.StatementsForHashes(Address),

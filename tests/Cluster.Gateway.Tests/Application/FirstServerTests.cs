@@ -1,7 +1,10 @@
 using System.Security.Claims;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
+using ActorCluster.Conferences;
+using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -51,6 +54,64 @@ public sealed class FirstServerTests
 
         Assert.Equal("NotAllowed", (string?)reply["code"]);
         Assert.Equal(RoomRole.Member, Assert.Single(await node.Get<IChatRooms>().RoomsOfAsync("eve")).Role);
+    }
+
+    [Theory]
+    [InlineData("ann@example.com", null, null)]
+    [InlineData("ann@example.com", ClusterGatewayOptions.IdentityName, "ann@example.com")]
+    [InlineData("ann", null, "ann")]
+    public void An_email_address_becomes_the_id_that_all_see_only_by_choice(string name, string? claim, string? id)
+    {
+        var request = new DefaultHttpContext { User = new(new ClaimsIdentity([new(ClaimTypes.Name, name)], "own")) };
+
+        var credentials = Credentials.FromRequest(request, new() { UserIdClaim = claim });
+
+        Assert.Equal(id, credentials.User);
+        Assert.Equal(id is null, credentials.Error.Contains("email address", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Server_code_gets_no_guest_link_that_the_gateway_would_reject()
+    {
+        using var folder = new TempFolder();
+        await using var node = await RealNode.StartAsync(folder);
+        await node.Get<IConferences>().ScheduleAsync("weekly", "ann", new());
+
+        var failure = await Assert.ThrowsAsync<ChatRoomException>(() =>
+            node.Get<IConferences>().CreateGuestLinkAsync("weekly", "ann")
+        );
+
+        Assert.Contains("AllowsGuests", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_conversation_is_not_created_without_the_title_that_it_was_given()
+    {
+        using var folder = new TempFolder();
+        await using var node = await RealNode.StartAsync(folder);
+        await using var ann = await RawClient.GreetAsync(node.Url, "ann");
+
+        var reply = await ann.AskAsync(1, """ "cmd":"create","direct":"bob","title":"Plans" """);
+
+        Assert.Contains("title", (string?)reply["message"], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Keys_in_the_cluster_do_not_replace_the_applications_own(bool isClusterLast)
+    {
+        using var folder = new TempFolder();
+        var builder = TestApp.Builder(folder);
+        var keys = builder.Services.AddDataProtection();
+        _ = isClusterLast
+            ? keys.PersistKeysToFileSystem(new(folder.At("keys"))).PersistKeysToCluster()
+            : keys.PersistKeysToCluster().PersistKeysToFileSystem(new(folder.At("keys")));
+
+        var failure = await Record.ExceptionAsync(() => TestApp.RunAsync(builder.Build(), () => Task.CompletedTask));
+
+        Assert.Equal(isClusterLast, failure is ClusterStartException);
+        Assert.Equal(isClusterLast, failure is not null);
     }
 
     private static async Task<string> GetAsync(Uri url, string path, string cookie)

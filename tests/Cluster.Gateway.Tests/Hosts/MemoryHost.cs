@@ -196,6 +196,8 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others) =>
         Task.FromResult<IReadOnlyList<string>?>([]);
 
+    public Task<IReadOnlyList<string>?> BearersOfNameAsync(string name) => Task.FromResult<IReadOnlyList<string>?>([]);
+
     public Task<IReadOnlyList<string>?> ClaimsAsync(string user) =>
         Task.FromResult<IReadOnlyList<string>?>(_claims.TryGetValue(user, out var data) ? [data] : []);
 

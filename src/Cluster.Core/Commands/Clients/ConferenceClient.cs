@@ -8,11 +8,14 @@ namespace ActorCluster.Commands;
 /// <summary>
 /// Implements <see cref="IConferences"/> by turning each call into a request to this node's <see cref="IChatHost"/>.
 /// </summary>
-internal sealed class ConferenceClient(IChatHost host, MessageFilters? filters = null, GuestLinks? guestLinks = null)
-    : IConferences,
-        IDisposable
+internal sealed class ConferenceClient(
+    IChatHost host,
+    MessageFilters? filters = null,
+    GuestLinks? guestLinks = null,
+    IGuestChoice? gateway = null
+) : IConferences, IDisposable
 {
-    private readonly TrustedCalls _calls = new(host, filters, guestLinks);
+    private readonly TrustedCalls _calls = new(host, filters, gateway is { AllowsGuests: false } ? null : guestLinks);
     private readonly RoomCalls _reads = new(host);
 
     public Task<RoomReply> ScheduleAsync(

@@ -170,6 +170,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others) =>
         ReadAsync(() => journal.Inbox.RoommatesAsync(user, others));
 
+    public Task<IReadOnlyList<string>?> BearersOfNameAsync(string name) =>
+        ReadAsync(() => journal.Names.BearersAsync(name));
+
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
     public async Task<bool> SetDirectoryNamesAsync(

@@ -45,6 +45,11 @@ internal sealed record CreateCommand(string User) : RoomCommand(User)
                 ? Rejection.Invalid("room", "Only a private room can be created with shared history.")
                 : null
         )
+        ?? (
+            kind == RoomKind.Direct && Title.Length + Topic.Length > 0
+                ? Rejection.Invalid("title", "A direct conversation cannot have a title or a topic.")
+                : null
+        )
         ?? ValidateDataAllowed(kind);
 
     private Rejection? ValidateDataAllowed(RoomKind kind) =>

@@ -11,6 +11,14 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
 
     private readonly string _table = store.Table(RoomSchema.DisplayNames);
 
+    public static IReadOnlyList<string> IndexStatements(StoreAddress store) =>
+        [
+            $"""
+                CREATE INDEX IF NOT EXISTS {RoomSchema.DisplayNames}_name
+                ON {store.Table(RoomSchema.DisplayNames)}(lower(display_name))
+                """,
+        ];
+
     /// <summary>Reduces a name to one line of at most 100 Unicode code points.</summary>
     public static string Clean(string name)
     {
@@ -34,6 +42,29 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
                 IsLookup = true,
             },
             row => (row.GetString(0), row.GetString(1))
+        );
+
+    /// <summary>
+    /// Returns up to 100 users who have a display name, in any case. It returns none if that name is also the id of a
+    /// user who has a display name or a room.
+    /// </summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<string>> BearersAsync(string name) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"""
+                SELECT user_name FROM {_table} WHERE lower(display_name) = lower(@shown)
+                AND NOT EXISTS (SELECT 1 FROM {_table} WHERE user_name = @id)
+                AND NOT EXISTS (SELECT 1 FROM {store.Table(RoomSchema.Members)} WHERE user_name = @id AND since > 0)
+                LIMIT 100
+                """,
+                ("shown", Clean(name)),
+                ("id", name)
+            )
+            {
+                IsLookup = true,
+            },
+            row => row.GetString(0)
         );
 
     /// <summary>Returns the statement that gives a user a name, unless they have one.</summary>

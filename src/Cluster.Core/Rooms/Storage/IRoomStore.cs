@@ -115,6 +115,9 @@ internal interface IRoomStore
     /// <summary>Returns those of some users who are members of a room that a user is in, or is invited to.</summary>
     Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others);
 
+    /// <summary>See <see cref="DisplayNames.BearersAsync"/>.</summary>
+    Task<IReadOnlyList<string>?> BearersOfNameAsync(string name);
+
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);
 

@@ -38,7 +38,13 @@ internal sealed class GatewaySession
         Subscriber = new Subscriber(gateway.Subscriptions, credentials.ToCaller());
 
         // Guests get no user directory, because it would reveal which users exist.
-        Names = new ClientNames(User, gateway.Host, credentials.Guest is null ? gateway.Dispatcher.Users : null)
+        var isGuest = credentials.Guest is not null;
+        Names = new ClientNames(
+            User,
+            gateway.Host,
+            isGuest ? null : gateway.Dispatcher.Users,
+            isGuest ? null : gateway.MistakenNames
+        )
         {
             OnPinned = () => SignIn!.SendToken(),
         };

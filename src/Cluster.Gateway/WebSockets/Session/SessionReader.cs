@@ -58,7 +58,7 @@ internal sealed class SessionReader(GatewaySession session, WebSocket socket)
                 case ClientFrame.Command { Name: CommandNames.Renew } renewal:
                     writer.Send(await session.SignIn.RenewAsync(renewal).ConfigureAwait(false));
                     break;
-                case ClientFrame.Command unresolved when session.Names.NeedsDirectory(unresolved):
+                case ClientFrame.Command unresolved when session.Names.NeedsLookup(unresolved):
                     // No further frame is read during the lookup, which keeps the commands in order.
                     await commands.ResolveAndExecuteAsync(unresolved).ConfigureAwait(false);
                     break;
