@@ -51,7 +51,8 @@ function check(format, files) {
   });
   assert.deepEqual(wrong.slice(0, 10), [], `${wrong.length} messages are shown wrongly:\n${wrong.slice(0, 10).join('\n')}`);
   for (const type of ['strong', 'em', 'strike', 'code']) {
-    assert.ok(texts.filter(text => parseMessage(text).some(node => node.type === type)).length > 20, `Few messages have ${type}.`);
+    const marked = texts.filter(text => parseMessage(text)[0].children?.some(node => node.type === type));
+    assert.ok(marked.length > 20, `Few messages have ${type}.`);
   }
 }
 

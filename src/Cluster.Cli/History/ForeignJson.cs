@@ -10,7 +10,13 @@ namespace ActorCluster.Cli.History;
 /// <summary>Reads another product's JSON, in which any field may be missing or have another type.</summary>
 internal static class ForeignJson
 {
-    private const long BytesMax = 256 << 20;
+    /// <summary>A file needs up to this many times its size in memory, while its records are converted.</summary>
+    private const int MemoryFactor = 12;
+
+    private static readonly long s_bytesMax = Math.Min(
+        256 << 20,
+        GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / MemoryFactor
+    );
 
     private static readonly JsonDocumentOptions s_options = new() { AllowTrailingCommas = true, MaxDepth = 256 };
 
@@ -21,8 +27,10 @@ internal static class ForeignJson
         try
         {
             var length = folder.LengthOf(path) ?? throw place.Error("it is a link. Copy the file itself.");
-            if (length > BytesMax)
-                throw place.Error($"the file is larger than {ByteSize.Describe(BytesMax)}. Divide it.");
+            if (length > s_bytesMax)
+                throw place.Error(
+                    $"the file is larger than {s_bytesMax >> 20} MB, which is the limit with this process's memory. Divide it."
+                );
             using var content = folder.Open(path);
             var bytes = new byte[length];
             content.ReadExactly(bytes);

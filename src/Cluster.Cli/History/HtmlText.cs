@@ -4,7 +4,7 @@ using static ActorCluster.Cli.History.MarkedText;
 
 namespace ActorCluster.Cli.History;
 
-/// <summary>Converts HTML to the Markdown of ActorCluster, which has no escapes and no pictures. Pure.</summary>
+/// <summary>Converts HTML to the Markdown of ActorCluster, which has no pictures. Pure.</summary>
 internal static partial class HtmlText
 {
     /// <summary>
@@ -34,7 +34,7 @@ internal static partial class HtmlText
                     ? "(A picture, which the export lacks)"
                     : Link(label, url);
             });
-        return MarkedText.ToMarkdown(Reveal(linked));
+        return MarkedText.ToMarkdown(Reveal(linked), hasHeadings: true);
 
         // The library would write emphasis also where the elements do not show it.
         string TagOf(Match tag)

@@ -30,9 +30,12 @@ internal static partial class LinkText
             !isFormatted
             || RejectedLabel().IsMatch(label)
             || !(isWeb || url.StartsWith("mailto:", StringComparison.Ordinal))
-            ? $"{label}: {target}"
-            : $"[{label.Replace('[', '(').Replace(']', ')')}]({target})";
+            ? $"{(isFormatted ? MarkedText.Escape(label) : label)}: {target}"
+            : $"[{MarkedText.Escape(label.Replace('[', '(').Replace(']', ')'))}]({WithoutParentheses(target)})";
     }
+
+    private static string WithoutParentheses(string url) =>
+        url.Replace("(", "%28", StringComparison.Ordinal).Replace(")", "%29", StringComparison.Ordinal);
 
     private static bool IsShortFor(string label, string address) =>
         label.Split('…') is [{ Length: > 0 } start, _, ..]

@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace ActorCluster.Cli.History;
 
 /// <summary>
-/// Turns the formatting that a converter has marked into Markdown. That has no escapes, and the chat elements show its
-/// markers as typed in some places. So emphasis is dropped there, and code and links get a space. Pure.
+/// Turns the formatting that a converter has marked into CommonMark, and escapes what would pass for
+/// formatting. Emphasis is dropped where its marks would show. Pure.
 /// </summary>
 /// <remarks>tests/browser/converters.mjs holds these rules against the elements' parser.</remarks>
 internal static partial class MarkedText
@@ -35,11 +35,29 @@ internal static partial class MarkedText
     public static string Link(string? label, string url) =>
         Mark(Style.Link, LinkText.Of(label is null ? null : WithoutMarks(label), url));
 
-    public static string ToMarkdown(string marked)
+    /// <param name="marked">Its lists, quotations and fences are Markdown already.</param>
+    /// <param name="hasHeadings">Whether its headings and rules are Markdown too, and not text that looks so.</param>
+    public static string ToMarkdown(string marked, bool hasHeadings = false)
     {
         var depths = new int[s_styles.Length];
-        return string.Join('\n', marked.Split('\n').Select(line => LineOf(RunsOf(line, depths))));
+        var isCode = false;
+        List<string> lines = [];
+        foreach (var line in marked.Split('\n'))
+        {
+            var isFence = Fence().IsMatch(line);
+            isCode ^= isFence;
+            if (isCode || isFence || (hasHeadings && line.Trim() == "* * *"))
+                lines.Add(WithoutMarks(line));
+            else if (hasHeadings)
+                lines.Add(LineOf(RunsOf(line, depths)));
+            else
+                lines.Add(HeadingMarks().Replace(LineOf(RunsOf(line, depths)), @"${indent}\"));
+        }
+        return string.Join('\n', lines);
     }
+
+    public static string Escape(string text) =>
+        Literal().Replace(text, match => match.Groups["mark"].Success ? $"\\{match.Value}" : match.Value);
 
     private static string WithoutMarks(string text) => Marks().Replace(text, "");
 
@@ -71,15 +89,6 @@ internal static partial class MarkedText
     private static string LineOf(List<Run> runs)
     {
         var plain = string.Concat(runs.Select(run => run.Text));
-        var isStatement = Statement().IsMatch(plain);
-
-        // The elements pair markers in a line in which this character stands for code and links.
-        var flat = string.Concat(
-            runs.Select(run =>
-                run.Has(Style.Link) || run.Has(Style.Code) ? Visible().Replace(run.Text, "\ufffc") : run.Text
-            )
-        );
-        var isExpression = Expression().IsMatch(flat);
         var line = new StringBuilder();
         var end = 0;
         foreach (var run in runs)
@@ -88,13 +97,13 @@ internal static partial class MarkedText
             var start = end + run.Text.Length - run.Text.TrimStart().Length;
             line.Append(plain, end, start - end);
             end += run.Text.Length;
-            var before = line.ToString(Math.Max(0, line.Length - 2), Math.Min(2, line.Length));
-            var after = flat[(start + core.Length)..Math.Min(plain.Length, start + core.Length + 16)];
+            var before = line.Length > 0 ? line[^1] : ' ';
+            var after = plain[(start + core.Length)..Math.Min(plain.Length, start + core.Length + 16)];
             line.Append(
-                    run.Has(Style.Link) ? LinkBetween(before, core, after)
-                    : isStatement || core.Length == 0 ? core
-                    : run.Has(Style.Code) ? CodeBetween(before, core, after)
-                    : EmphasisBetween(before, core, after, MarksOf(run, isExpression))
+                    core.Length == 0 ? ""
+                    : run.Has(Style.Link) ? LinkBetween(before, core, after)
+                    : run.Has(Style.Code) ? CodeOf(core)
+                    : EmphasisBetween(before, Escape(core), after.FirstOrDefault(' '), MarksOf(run))
                 )
                 .Append(plain, start + core.Length, end - start - core.Length);
         }
@@ -102,28 +111,34 @@ internal static partial class MarkedText
         return line.ToString();
     }
 
-    private static string MarksOf(Run run, bool isExpression) =>
-        (run.Has(Style.Strike) ? "~~" : "")
-        + (run.Has(Style.Bold) ? "**" : "")
-        + (run.Has(Style.Italic) && !isExpression && run.Text.AsSpan().IndexOfAny("_([") < 0 ? "_" : "");
+    private static string MarksOf(Run run) =>
+        (run.Has(Style.Strike) ? "~~" : "") + (run.Has(Style.Bold) ? "**" : "") + (run.Has(Style.Italic) ? "*" : "");
 
-    private static string EmphasisBetween(string before, string text, string after, string marks) =>
-        BeforeWord().IsMatch(before)
-        && Emphasizable().IsMatch(text)
-        && AfterWord().IsMatch(after)
-        && !(before is [>= '0' and <= '9', ' '] && text is [(>= '0' and <= '9') or '(', ..])
+    /// <summary>Marks between a letter outside and punctuation inside would show as they are.</summary>
+    private static string EmphasisBetween(char before, string text, char after, string marks)
+    {
+        return before is not ('*' or '~') && Flanks(before, text[0]) && Flanks(after, text[^1])
             ? $"{marks}{text}{string.Concat(marks.Reverse())}"
             : text;
 
-    private static string CodeBetween(string before, string code, string after) =>
-        code.Contains('`')
-            ? code
-            : $"{SpaceIf(before is [.., var last] && (char.IsLetterOrDigit(last) || last is '\\' or '`'))}`{code}`"
-                + SpaceIf(after is [(>= '0' and <= '9') or '\ufffc', ..]);
+        bool Flanks(char outside, char inside) =>
+            char.IsWhiteSpace(outside)
+            || char.IsPunctuation(outside)
+            || (char.IsLetterOrDigit(inside) && marks is not ['~', '~', '*', ..]);
+    }
 
-    private static string LinkBetween(string before, string link, string after) =>
+    private static string CodeOf(string code)
+    {
+        var ticks = "`";
+        while (code.Contains(ticks, StringComparison.Ordinal))
+            ticks += "`";
+        var padding = SpaceIf(ticks.Length > 1);
+        return $"{ticks}{padding}{code}{padding}{ticks}";
+    }
+
+    private static string LinkBetween(char before, string link, string after) =>
         link is ['[', .., ')']
-            ? SpaceIf(before is [.., var last] && (char.IsAsciiLetterOrDigit(last) || @"_])!\".Contains(last))) + link
+            ? SpaceIf(before == '!') + link
             : link + SpaceIf(link.Contains("://", StringComparison.Ordinal) && !AfterUrl().IsMatch(after));
 
     private static string SpaceIf(bool isNeeded) => isNeeded ? " " : "";
@@ -131,26 +146,25 @@ internal static partial class MarkedText
     [GeneratedRegex("([\ufdd0-\ufdd9])")]
     private static partial Regex Marks();
 
-    [GeneratedRegex(@"\S")]
-    private static partial Regex Visible();
-
-    [GeneratedRegex(@"^\$ |[;{}]\r?$")]
-    private static partial Regex Statement();
-
+    /// <summary>
+    /// A URL has no escapes. A star between spaces and an underscore within a word are never marks, and stay so that
+    /// the text can be searched for.
+    /// </summary>
     [GeneratedRegex(
-        @"^#|[={}|\\]|[\w)][(\[]|\w ?\+ ?\w|&&|[\s\ufffc]--?[a-zA-Z]|(?:^|[\s\ufffc])[.~]{0,2}/\S|\d\* \d|\*\.\w"
+        """
+            https?://[^\s<>"`]+
+            | (?<mark> ` | (?<!\s)\* | \*(?!\s) | (?<![\p{L}\p{N}])_ | _(?![\p{L}\p{N}]) | ~(?=~|$) | (?<=~|^)~
+                | \\(?=[!-/:-@\[-`{-~]|$) | \](?=\() | <(?=https?:|mailto:|[^\s<>]+@) )
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex Expression();
+    private static partial Regex Literal();
 
-    [GeneratedRegex(@"(?:^\(?|\s\(?)\z")]
-    private static partial Regex BeforeWord();
+    [GeneratedRegex(@"^(?<indent> {0,3})(?=#{1,6}(?: |$)|=+ *$|-+ *$)")]
+    private static partial Regex HeadingMarks();
 
-    [GeneratedRegex(@"^(?=.*[\p{L}\p{N}])(?![-+,;:/\\)\]=._])[^*~]*(?<![-+,_/\\(\[=])$")]
-    private static partial Regex Emphasizable();
-
-    /// <summary>The last alternatives are the common emoji.</summary>
-    [GeneratedRegex("""^[.,;:!?)\]"']{0,3}(?:$|\s|\ud83d[\udc00-\udcfd\ude00-\ude4f]|\ud83c[\udf30-\udf93])""")]
-    private static partial Regex AfterWord();
+    [GeneratedRegex("^[ >]*```[^`]*$")]
+    private static partial Regex Fence();
 
     [GeneratedRegex("""^[.,;:!?'’]*(?:$|[\s<>"”)\]])""")]
     private static partial Regex AfterUrl();

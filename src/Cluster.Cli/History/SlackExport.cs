@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.History;
@@ -82,15 +83,16 @@ internal sealed class SlackExport
         var days = dayFiles[true]
             .GroupBy(path => NameForm.Normalize(path.Split('/')[0]))
             .ToDictionary(group => group.Key, group => group.ToList());
+        RejectGarbledFolder(days.Keys, channels.ConvertAll(channel => channel.Json));
         foreach (var (list, json) in channels)
         {
             var room = RoomOf(list, json);
-            days.Remove(NameForm.Normalize(json.Text("name") ?? json.Text("id")!), out var paths);
+            var paths = FoldersOf(json).SelectMany(folder => days.Remove(folder, out var files) ? files : []).ToList();
 
             // Older exports list no members for an archived channel, and nobody can join a closed room.
             if (room is { Room: not null, Closed: true, Members: [] })
-                room = room with { Members = MembersOf(AuthorsOf(paths ?? []), json.Text("creator")) };
-            foreach (var record in MessagesOf(paths ?? []).Prepend(room))
+                room = room with { Members = MembersOf(AuthorsOf(paths), json.Text("creator")) };
+            foreach (var record in MessagesOf(paths).Prepend(room))
                 yield return record;
         }
 
@@ -99,6 +101,31 @@ internal sealed class SlackExport
             foreach (var record in MessagesOf(paths).Prepend(UnlistedRoomOf(name, paths)))
                 yield return record;
         }
+    }
+
+    /// <summary>A channel's folder has its name or its id.</summary>
+    private static IEnumerable<string> FoldersOf(JsonElement channel) =>
+        new[] { channel.Text("name"), channel.Text("id") }.OfType<string>().Select(NameForm.Normalize);
+
+    /// <summary>Some programs unpack names in another encoding. The channel would then lose its history.</summary>
+    private void RejectGarbledFolder(IReadOnlyCollection<string> folders, List<JsonElement> channels)
+    {
+        var orphan = folders
+            .Except(channels.SelectMany(FoldersOf))
+            .FirstOrDefault(name =>
+                name is not ['F', 'C', ':' or '_', ..] && (!Ascii.IsValid(name) || name.Contains('?'))
+            );
+        var empty = channels
+            .Where(channel => !FoldersOf(channel).Any(folders.Contains))
+            .Select(channel => channel.Text("name"))
+            .FirstOrDefault(name => !Ascii.IsValid(name));
+        if (orphan is not null && empty is not null)
+            throw _folder
+                .PlaceOf(orphan)
+                .Error(
+                    $"no channel has this folder's name, and the channel {empty} has no folder. Unpacking has probably "
+                        + "garbled the names. Import Slack's ZIP file itself, or give each folder its channel's name."
+                );
     }
 
     private IEnumerable<JsonElement> ItemsOf(string path) =>
@@ -204,7 +231,18 @@ internal sealed class SlackExport
 
     private IEnumerable<ArchiveRecord> MessagesOf(List<string> paths)
     {
-        var deleted = paths.SelectMany(ReadDay).Select(message => message.DeletedId).ToHashSet();
+        // A user of another workspace is named only by their own messages, and may be mentioned before the first.
+        HashSet<long> deleted = [];
+        foreach (var message in paths.Order(StringComparer.Ordinal).SelectMany(ReadDay))
+        {
+            deleted.Add(message.DeletedId);
+            if (message.Named is not { } named || !_names.TryAdd(named.User!, named.Name!))
+                continue;
+            var user = named with { Place = message.Place };
+            yield return user;
+            _names[user.User!] = user.NameHere ?? user.Name!;
+        }
+
         List<SlackMessage> ofThisTime = [];
         foreach (var message in ForeignJson.Merge(paths, ReadDay, message => message.Id))
         {
@@ -218,11 +256,6 @@ internal sealed class SlackExport
                 continue;
             }
 
-            if (message.Named is { } named && _names.TryAdd(named.User!, named.Name!))
-                yield return named with
-                {
-                    Place = message.Place,
-                };
             var record = message.ToRecord(message.Id + ofThisTime.Count, _markup);
             if (record is ArchiveEntry entry && deleted.Contains(message.Id))
                 record = entry with { Deleted = true, Text = "", Reactions = null, Losses = [] };

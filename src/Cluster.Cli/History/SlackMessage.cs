@@ -105,6 +105,12 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         {
             JsonValueKind.Array => block.EnumerateArray().SelectMany(TextsIn),
             JsonValueKind.Object when block.Text("type") is "actions" or "input" => [],
+            JsonValueKind.Object when block.Text("type") == "image" =>
+            [
+                block.Text("image_url") is { } url
+                    ? $"<{url}|{block.Text("alt_text")}>"
+                    : $"({block.Text("alt_text") ?? "A picture"}, which the export lacks)",
+            ],
             JsonValueKind.Object when block.Text("text") is { } text => [text],
             JsonValueKind.Object => block
                 .EnumerateObject()
@@ -128,10 +134,10 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
             .. attachment
                 .Items("fields")
                 .Select(field => $"{field.Text("title")}: {field.Text("value")}".TrimStart(':', ' ')),
-            .. TextsIn(attachment.At("blocks")),
+            .. attachment.Items("blocks").Where(block => block.Text("type") != "table").SelectMany(TextsIn),
             attachment.Text("image_url"),
         ]);
-        return text.Length > 0 ? text : attachment.Text("fallback") ?? "";
+        return text.Length > 0 || attachment.Items("blocks").Any() ? text : attachment.Text("fallback") ?? "";
     }
 
     private static bool IsPreview(JsonElement attachment) =>
@@ -149,7 +155,11 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         var blocks = Json.Items("blocks").ToList();
         var rich = new SlackRichText(markup, own ?? "");
         var shown = Lines(
-            blocks.Select(block => IsRich(block) ? rich.ToMarkdown(block) : markup.ToMarkdown(Lines(TextsIn(block))))
+            blocks.Select(block =>
+                IsRich(block) ? rich.ToMarkdown(block)
+                : block.Text("type") == "table" ? rich.TableOf(block)
+                : markup.ToMarkdown(Lines(TextsIn(block)))
+            )
         );
         if (shown.Length > 0 && blocks.Exists(IsRich))
             return shown;
@@ -168,25 +178,36 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         foreach (var attachment in Json.Items("attachments"))
         {
             var isShared = attachment.Is("is_share");
-            var text = markup.ToMarkdown(TextOfAttachment(attachment));
+            var tables = attachment.Items("blocks").Where(block => block.Text("type") == "table");
+            var text = Lines([
+                markup.ToMarkdown(TextOfAttachment(attachment)),
+                .. tables.Select(new SlackRichText(markup, "").TableOf),
+                .. isShared ? LinksOf(attachment.Items("files"), null, losses) : [],
+            ]);
             if (!isShared && own is not null && IsPreview(attachment))
                 losses.Add(SourceReasons.Preview);
             else
                 parts.Add(isShared ? QuoteOf(attachment, text) : text);
         }
 
-        foreach (var file in Json.Items("files").Append(Subtype == "file_share" ? Json.At("file") : default))
+        var files = Json.Items("files").Append(Subtype == "file_share" ? Json.At("file") : default);
+        return Lines([.. parts, .. LinksOf(files, own, losses)]);
+    }
+
+    /// <summary>Leaves out the links that the message's own text has already.</summary>
+    private static List<string> LinksOf(IEnumerable<JsonElement> files, string? own, List<Reason> losses)
+    {
+        List<string> links = [];
+        foreach (var file in files.Where(file => file.ValueKind == JsonValueKind.Object))
         {
-            if (file.ValueKind != JsonValueKind.Object)
-                continue;
             losses.Add(SourceReasons.FileLink);
             var name = file.Text("name") ?? file.Text("title") ?? "A file";
             if ((file.Text("permalink") ?? file.Text("url_private")) is not { } url)
-                parts.Add($"({name}, which the export lacks)");
+                links.Add($"({MarkedText.Escape(name)}, which the export lacks)");
             else if (own?.Contains(url, StringComparison.Ordinal) != true)
-                parts.Add(LinkText.Of(name, url));
+                links.Add(LinkText.Of(name, url));
         }
-        return Lines(parts);
+        return links;
     }
 
     private OrderedDictionary<string, IReadOnlyList<string>>? ReactionsOf(List<Reason> losses)

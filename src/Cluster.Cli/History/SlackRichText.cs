@@ -24,6 +24,22 @@ internal sealed class SlackRichText(SlackText markup, string text)
     public string ToMarkdown(JsonElement block) =>
         string.Join('\n', block.Items("elements").Select(part => PartOf(part).TrimEnd('\n'))).Trim('\n');
 
+    /// <summary>Slack's tables have no row of heads, so their first row serves as one.</summary>
+    public string TableOf(JsonElement table)
+    {
+        var rows = table.Items("rows").Select(row => row.Items().Select(CellOf).ToList()).ToList();
+        if (rows.Select(row => row.Count).DefaultIfEmpty().Max() is not (> 0 and var width))
+            return "";
+        rows[0].AddRange(Enumerable.Repeat("", width - rows[0].Count));
+        rows.Insert(1, [.. Enumerable.Repeat("-", width)]);
+        return string.Join('\n', rows.Select(row => $"| {string.Join(" | ", row)} |"));
+
+        string CellOf(JsonElement cell) =>
+            (cell.Text("text") is { } raw ? Escape(raw) : ToMarkdown(cell))
+                .Replace("|", @"\|", StringComparison.Ordinal)
+                .ReplaceLineEndings("<br>");
+    }
+
     private string PartOf(JsonElement part) =>
         part.Text("type") switch
         {
@@ -68,7 +84,7 @@ internal sealed class SlackRichText(SlackText markup, string text)
             ),
             _ when element.Text("url") is { } url => isCode
                 ? element.Text("text") ?? url
-                : Link(element.Text("text"), url),
+                : Link(element.Text("text"), SlackText.Unescape(url)),
             _ => element.Text("text") ?? element.Text("fallback") ?? element.Text("value") ?? "",
         };
 

@@ -36,6 +36,11 @@ internal static class HistoryVerb
         Description = "The encoding of that file, such as windows-1252 or shift_jis. Default: UTF-8.",
     };
 
+    private static readonly Option<bool> s_mergeUsers = new("--merge-users")
+    {
+        Description = "Accepts that the file gives several of the source's users one id.",
+    };
+
     private static readonly Option<bool> s_dryRun = new("--dry-run")
     {
         Description = "Changes nothing, and reports what would happen.",
@@ -74,6 +79,7 @@ internal static class HistoryVerb
                     s_format,
                     s_users,
                     s_encoding,
+                    s_mergeUsers,
                     s_dryRun,
                     s_roomPrefix,
                     s_append,
@@ -162,6 +168,7 @@ internal static class HistoryVerb
             Users = users.Ids,
             Names = users.Names,
             Heading = users.Heading,
+            MergesUsers = parseResult.GetValue(s_mergeUsers),
             RoomPrefix = parseResult.GetValue(s_roomPrefix) ?? "",
             Appends = parseResult.GetValue(s_append),
             SkipsExpired = parseResult.GetValue(s_skipExpired),

@@ -13,7 +13,7 @@ public sealed class ConverterTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Theory]
-    [InlineData("*bold* _it_ ~gone~ 2*3*4", "**bold** _it_ ~~gone~~ 2*3*4")]
+    [InlineData("*bold* _it_ ~gone~ 2*3*4", @"**bold** *it* ~~gone~~ 2\*3\*4")]
     [InlineData("<@U1> <@U9|old> <#C1> <!here|here>", "@Ann Lee @old #general @here")]
     [InlineData(
         "<https://a.test/?x=1&amp;y=2|docs> <http://a.test|a.test> <mailto:a@b.test|a@b.test>",
@@ -31,8 +31,9 @@ public sealed class ConverterTests : IDisposable
     [InlineData("see ```*a* &lt; :tada:``` and `<@U1> *b*`", "see \n```\n*a* < :tada:\n```\n and `@Ann Lee *b*`")]
     [InlineData(
         "_*both*_ *Time*:1:00 *yes*:+1: <https://a.test/b | b>",
-        "**_both_** Time:1:00 **yes**👍 [b](https://a.test/b)"
+        "***both*** **Time**:1:00 **yes**👍 [b](https://a.test/b)"
     )]
+    [InlineData("# of users\n===", "\\# of users\n\\===")]
     [InlineData("&gt; quoted &amp;lt;\n• item", "> quoted &lt;\n- item")]
     public void Slack_s_markup_becomes_ours(string theirs, string ours) =>
         Assert.Equal(
@@ -133,14 +134,14 @@ public sealed class ConverterTests : IDisposable
 
         Assert.Contains("Unmapped author: U2 = bob. Messages: 2.", mistyped, StringComparison.Ordinal);
         Assert.Contains("The first: bob@example.tset", mistyped, StringComparison.Ordinal);
-        Assert.Contains("the columns are not separated by ','", mixed, StringComparison.Ordinal);
+        Assert.Contains("the columns are not separated as", mixed, StringComparison.Ordinal);
         var lines = await _files.ExportAsync();
         Assert.Equal(["hi @Ann Lee", "again"], TextsOf(lines));
         Assert.Equal("Ann Lee", $"{lines.Single(line => $"{line["kind"]}{line["user"]}" == "userann")["name"]}");
     }
 
     [Theory]
-    [InlineData("<p>List&lt;int&gt; -&gt; 2*3 a_b [c] \\* &amp;lt;</p>", "List<int> -> 2*3 a_b [c] \\* &lt;")]
+    [InlineData("<p>List&lt;int&gt; -&gt; 2*3 a_b [c] \\* &amp;lt;</p>", @"List<int> -> 2\*3 a_b [c] \\\* &lt;")]
     [InlineData("<code>a &lt; *b*</code> <b>it's</b>", "`a < *b*` **it's**")]
     [InlineData(
         "<img src='https://a.test/a_b'> <img src=''>",
@@ -186,7 +187,7 @@ public sealed class ConverterTests : IDisposable
 
         Assert.Equal(
             [
-                "Inter <a> &lt; **_both_** `x` @bob #private-channel @ops👍🏼\n2. [docs](https://a.test)\n> a\n> b\n```\nstats <NAME>\n```",
+                "**I**nter <a> &lt; ***both*** `x` @bob #private-channel @ops👍🏼\n2. [docs](https://a.test)\n> a\n> b\n```\nstats <NAME>\n```",
                 "#private-channel",
             ],
             TextsOf(await _files.ExportAsync())

@@ -63,6 +63,9 @@ public sealed record HistoryImportOptions
     /// </summary>
     public IReadOnlyDictionary<string, string> Users { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Whether several users of the archive may get one id. Otherwise such a mapping is rejected.</summary>
+    public bool MergesUsers { get; init; }
+
     /// <summary>A text to put before the name of each room; empty for none.</summary>
     public string RoomPrefix { get; init; } = "";
 

@@ -37,10 +37,13 @@ internal static class ArchiveJson
     /// <summary>A time without an offset is UTC, so that the result does not depend on the machine.</summary>
     private sealed class UtcConverter : JsonConverter<DateTimeOffset>
     {
+        /// <remarks>The year must come first, because 02/03/2026 is two different days.</remarks>
         public override DateTimeOffset Read(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options) =>
-            reader.GetDateTime() is { Kind: not DateTimeKind.Local } utc
-                ? new(utc.Ticks, TimeSpan.Zero)
-                : reader.GetDateTimeOffset();
+            reader.TokenType == JsonTokenType.String
+            && reader.GetString() is [>= '1' and <= '9', _, _, _, '-' or '/', ..] text
+            && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+                ? time
+                : throw new JsonException();
 
         public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
             writer.WriteStringValue(

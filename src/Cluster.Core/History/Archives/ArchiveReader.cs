@@ -84,6 +84,11 @@ internal static class ArchiveReader
         }
         catch (JsonException cause)
         {
+            if (cause.Path == "$.at" && cause.InnerException is null)
+                throw place.Error(
+                    "'at' must be a time that begins with its year, such as 2026-03-01T09:30:00Z.",
+                    cause
+                );
             var field = cause.Path is ['$', '.', .. var name] ? $" at '{name}'" : "";
             throw place.Error(
                 $"the line is cut off, is not a JSON object, or has a value of the wrong type{field}.",

@@ -45,7 +45,7 @@ internal sealed class ImportRun
         Writer = options.IsDryRun ? null : new(site, Imports, folder, Pace);
         Limits = new(site.Retention, site.Now, options.SkipsExpired);
         Tally = new(options.Progress, options.IsDryRun);
-        _users = new(options.Users, Tally, earlierIdsOf);
+        _users = new(options.Users, Tally, earlierIdsOf) { MergesUsers = options.MergesUsers };
     }
 
     public RoomJournal Journal { get; }
@@ -90,13 +90,11 @@ internal sealed class ImportRun
         ];
         List<string> obstacles = [.. possible.OfType<string>()];
         if (options.IsDryRun)
-            return obstacles is []
-                ? report
-                : report with
-                {
-                    Notes = [.. report.Notes, .. obstacles],
-                    NeedsAttention = true,
-                };
+            return report with
+            {
+                Notes = [.. check._users.Describe(options.Names), .. report.Notes, .. obstacles],
+                NeedsAttention = report.NeedsAttention || obstacles.Count > 0,
+            };
         if (obstacles is [var obstacle, ..])
             throw new HistoryException($"Nothing was imported. {obstacle}");
         if (

@@ -16,7 +16,13 @@ internal sealed class UserMapping
     /// <summary>The new id of each user who was seen. It stays empty without a mapping, now or earlier.</summary>
     private readonly Dictionary<string, string> _ids = new(StringComparer.Ordinal);
 
-    private readonly Dictionary<string, (string Names, long Messages)> _unmapped = new(StringComparer.Ordinal);
+    /// <summary>How the source names each user who was seen, and how many messages they have.</summary>
+    private readonly Dictionary<string, (string Names, long Messages)> _seen = new(StringComparer.Ordinal);
+
+    private readonly HashSet<string> _unmapped = new(StringComparer.Ordinal);
+
+    /// <summary>The key of the mapping by which each new id was first given.</summary>
+    private readonly Dictionary<string, string> _givenBy = new(StringComparer.Ordinal);
 
     /// <param name="given">The new ids, by users' former ids or aliases.</param>
     /// <param name="tally">Gets the users whom the mapping or the source lacks.</param>
@@ -38,6 +44,9 @@ internal sealed class UserMapping
             _keys.TryAdd(key, key);
         }
     }
+
+    /// <inheritdoc cref="HistoryImportOptions.MergesUsers" />
+    public bool MergesUsers { get; init; }
 
     /// <summary>The users who were seen and have got another id.</summary>
     public IEnumerable<KeyValuePair<string, string>> Mapped => _ids.Where(user => user.Key != user.Value);
@@ -61,18 +70,28 @@ internal sealed class UserMapping
         string[] names = [user, .. (aliases ?? []).OfType<string>()];
         var key = names.FirstOrDefault(_given.ContainsKey)
             ?? names.Select(name => _keys.GetValueOrDefault(name)).FirstOrDefault(found => found is not null);
+        _seen[user] = (string.Join(" = ", names), 0);
         if (key is null)
-            _unmapped[user] = (string.Join(" = ", names), 0);
-        else
-            _unused.Remove(key);
-        return _ids[user] = key is null ? Validate(user, place) : _given[key];
+        {
+            _unmapped.Add(user);
+            return _ids[user] = Validate(user, place);
+        }
+
+        var id = _given[key];
+        if (!_givenBy.TryAdd(id, key) && _givenBy[id] != key && !MergesUsers)
+            throw new HistoryException(
+                $"The mapping gives {id} to both {_givenBy[id]} and {key}, so that each could read the other's messages. "
+                    + "If they are one person, pass --merge-users, or set MergesUsers."
+            );
+        _unused.Remove(key);
+        return _ids[user] = id;
     }
 
     /// <summary>Counts an entry of the source, after <see cref="IdOf"/> has seen its user.</summary>
     public void CountAuthor(ArchiveEntry entry)
     {
-        if (entry is { Kind: ArchiveEntry.Message, User: { } user } && _unmapped.TryGetValue(user, out var known))
-            _unmapped[user] = known with { Messages = known.Messages + 1 };
+        if (entry is { Kind: ArchiveEntry.Message, User: { } user } && _seen.TryGetValue(user, out var known))
+            _seen[user] = known with { Messages = known.Messages + 1 };
     }
 
     /// <summary>
@@ -87,7 +106,7 @@ internal sealed class UserMapping
             let earlier = _earlierIdsOf?.Invoke(user.Key) ?? []
             where !earlier.Contains(user.Value)
             from id in earlier
-            where _unmapped.ContainsKey(user.Key) || erased.Contains(id)
+            where _unmapped.Contains(user.Key) || erased.Contains(id)
             select $"{user.Key},{id}",
         ];
         return rows.Count == 0
@@ -102,11 +121,24 @@ internal sealed class UserMapping
     {
         if (_given.Count == 0)
             return;
-        var unmapped = _unmapped.Values.OrderByDescending(user => user.Messages).ToList();
+        var unmapped = _unmapped.Select(user => _seen[user]).OrderByDescending(user => user.Messages).ToList();
         unmapped.ForEach(user => _tally.Change(Reason.Unmapped, new(user.Names)));
         foreach (var (names, messages) in unmapped.Where(user => user.Messages > 0).Take(ListedMax))
             _tally.Details.Add($"Unmapped author: {names}. Messages: {messages:N0}.");
         foreach (var key in _unused.Where(key => key != heading))
             _tally.Change(Reason.UnusedMapping, new(key));
+    }
+
+    /// <summary>Says who becomes whom, for the users with the most messages.</summary>
+    public IEnumerable<string> Describe(IReadOnlyDictionary<string, string> namesHere)
+    {
+        var mapped = _seen.Where(user => !_unmapped.Contains(user.Key)).ToList();
+        foreach (var (user, (names, messages)) in mapped.OrderByDescending(one => one.Value.Messages).Take(ListedMax))
+        {
+            var name = namesHere.TryGetValue(_ids[user], out var given) ? $" ({given})" : "";
+            yield return $"{names} becomes {_ids[user]}{name}. Messages: {messages:N0}.";
+        }
+        if (mapped.Count > ListedMax)
+            yield return $"{mapped.Count - ListedMax:N0} more users are mapped.";
     }
 }
