@@ -25,7 +25,7 @@ internal sealed class Calendar(string cron, TimeZoneInfo zone)
         }
         catch (Exception cause) when (cause is FormatException or ArgumentException or OverflowException)
         {
-            return Describe("cannot be read");
+            return Describe($"cannot be read ({cause.Message.TrimEnd('.')})");
         }
 
         string Describe(string problem) =>

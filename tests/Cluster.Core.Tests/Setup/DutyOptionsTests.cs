@@ -9,6 +9,8 @@ public sealed class DutyOptionsTests
     [Theory]
     [InlineData("Schedules:x:Cron=0 0 0 30 2 ?", "which never occurs")]
     [InlineData("Schedules:x:Cron=nightly", "which cannot be read")]
+    [InlineData("Schedules:x:Cron=0 0 7 ? * MONDAY", "MONDAY")]
+    [InlineData("Schedules:x:Cron=0 0 7 * * 0", "give weekdays by name")]
     [InlineData("Schedules:x:Zone=Mars/Base", "does not know")]
     [InlineData("Hooks:NodeStart=/bin/echo a; rm b", "give the full path of a program as Cluster:Hooks:NodeStart:0")]
     [InlineData("Hooks:NodeStop:1=a", "without a gap")]

@@ -42,4 +42,12 @@ public sealed class LibpqMeaningTests
             StoreLocation.FindError(new() { Postgres = "host=a,b,c port=1,2" }),
             StringComparison.Ordinal
         );
+
+    [Theory]
+    [InlineData("keepalives=1 client_encoding=UTF8 host=db", "Host=db")]
+    [InlineData(" postgres://db?ssl=true", "Host=db;SSL Mode=Require")]
+    [InlineData(" host=db require_auth=scram-sha-256", "Host=db;Require Auth=ScramSHA256")]
+    [InlineData("password='a;b' host=db", "Password=\"a;b\";Host=db")]
+    public void A_string_that_psql_takes_is_taken(string text, string meant) =>
+        Assert.Equal(meant, PostgresConnectionString.Parse(text).ConnectionString);
 }

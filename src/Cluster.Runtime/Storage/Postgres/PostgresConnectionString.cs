@@ -33,10 +33,25 @@ internal static partial class PostgresConnectionString
         ["channel_binding"] = "Channel Binding",
         ["gssencmode"] = "GSS Encryption Mode",
         ["target_session_attrs"] = "Target Session Attributes",
+        ["require_auth"] = "Require Auth",
+        ["keepalives_idle"] = "Tcp Keepalive Time",
+        ["keepalives_interval"] = "Tcp Keepalive Interval",
         ["search_path"] = "Search Path",
         ["schema"] = "Search Path",
         ["currentSchema"] = "Search Path",
     };
+
+    /// <summary>Parameters of libpq that a node decides itself: it always keeps alive, and speaks UTF-8.</summary>
+    private static readonly string[] s_decidedKeys =
+    [
+        "keepalives",
+        "keepalives_count",
+        "client_encoding",
+        "fallback_application_name",
+    ];
+
+    /// <summary>The methods of authentication, as Npgsql spells them.</summary>
+    private static readonly string[] s_methods = ["Password", "MD5", "GSS", "SSPI", "ScramSHA256", "None"];
 
     /// <summary>Keywords that Npgsql 10 accepted and Npgsql 11 rejects. They have no effect on a node.</summary>
     private static readonly string[] s_retiredKeywords =
@@ -46,7 +61,7 @@ internal static partial class PostgresConnectionString
         "WriteCoalescingBufferThresholdBytes",
     ];
 
-    public static bool IsUrl(string text) => Scheme().IsMatch(text);
+    public static bool IsUrl(string text) => Scheme().IsMatch(text.TrimStart());
 
     /// <exception cref="FormatException">The text is invalid; the message says why.</exception>
     public static NpgsqlConnectionStringBuilder Parse(string text) => Parse(text, out _);
@@ -57,6 +72,7 @@ internal static partial class PostgresConnectionString
     {
         try
         {
+            text = text.Trim();
             var builder =
                 IsUrl(text) ? FromPairs([.. PairsOfUrl(text)])
                 : IsKeywordFormat(text) ? FromPairs([.. PairsOfKeywords(text)])
@@ -94,6 +110,9 @@ internal static partial class PostgresConnectionString
         return s_retiredKeywords.Count(settings.Remove) > 0 ? settings.ConnectionString : text;
     }
 
+    private static string Respell(string text, string word) =>
+        text.Replace(word, word, StringComparison.OrdinalIgnoreCase);
+
     private static string[] Hosts(NpgsqlConnectionStringBuilder builder) =>
         (builder.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
 
@@ -115,7 +134,9 @@ internal static partial class PostgresConnectionString
     {
         if (Keyword().Match(text) is not { Success: true, Index: 0 } first)
             return false;
-        if (!s_keys.ContainsKey(first.Groups["key"].Value) || first.Value.Contains(';', StringComparison.Ordinal))
+        var key = first.Groups["key"].Value;
+        var hasSeparator = first.Value.Contains(';', StringComparison.Ordinal) && !first.Value.TrimEnd().EndsWith('\'');
+        if (hasSeparator || !(s_keys.ContainsKey(key) || s_decidedKeys.Contains(key)))
             return false;
         return first.NextMatch() is { Success: true } second
             ? second.Index == first.Length
@@ -141,6 +162,7 @@ internal static partial class PostgresConnectionString
         var query = url.Groups["query"]
             .Value.Split('&', StringSplitOptions.RemoveEmptyEntries)
             .Select(pair => pair.Split('=', 2))
+            .Select(pair => pair is ["ssl", "true"] ? ["sslmode", "require"] : pair)
             .Select(pair => (Key: pair[0], Value: Uri.UnescapeDataString(pair.ElementAtOrDefault(1) ?? "")))
             .ToList();
         var host = Part("host");
@@ -175,14 +197,21 @@ internal static partial class PostgresConnectionString
     {
         var builder = new NpgsqlConnectionStringBuilder();
         string[] ports = [];
-        foreach (var (libpqKey, value) in pairs.Where(pair => pair.Value.Length > 0))
+        foreach (
+            var (libpqKey, value) in pairs.Where(pair => pair.Value.Length > 0 && !s_decidedKeys.Contains(pair.Key))
+        )
         {
             var key = s_keys.GetValueOrDefault(libpqKey)
                 ?? throw new FormatException($"it has a parameter other than {string.Join(", ", s_keys.Keys)}");
             if (key == "Port" && value.Contains(',', StringComparison.Ordinal))
                 ports = value.Split(',');
             else
-                builder[key] = key == "SSL Mode" ? value.Replace("-", "", StringComparison.Ordinal) : value;
+                builder[key] = key switch
+                {
+                    "SSL Mode" => value.Replace("-", "", StringComparison.Ordinal),
+                    "Require Auth" => s_methods.Aggregate(value.Replace("-", "", StringComparison.Ordinal), Respell),
+                    _ => value,
+                };
         }
 
         // libpq connects to hostaddr, and checks the certificate against host. Npgsql has one setting for both.

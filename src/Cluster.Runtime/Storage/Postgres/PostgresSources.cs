@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Security.Authentication;
@@ -145,11 +146,20 @@ internal sealed class PostgresSources(
             settings.TcpKeepAliveInterval = 5;
     }
 
+    /// <summary>A node polls many times a second, and each query would otherwise be a trace of its own.</summary>
+    private static void TraceOnlyWithinTraces(NpgsqlTracingOptionsBuilder tracing) =>
+        tracing
+            .ConfigureCommandFilter(_ => Activity.Current is not null)
+            .ConfigureBatchFilter(_ => Activity.Current is not null)
+            .EnablePhysicalOpenTracing(false);
+
     private NpgsqlDataSource Build(string host, SessionKind kind, string? user)
     {
         var builder = new NpgsqlDataSourceBuilder(connectionString);
         if (kind == SessionKind.Application)
             application.Configure(builder);
+        else
+            builder.ConfigureTracing(TraceOnlyWithinTraces);
         var settings = builder.ConnectionStringBuilder;
         SetHost(settings, host);
         settings.Username = user;
