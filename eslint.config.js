@@ -7,7 +7,7 @@ const MARKUP = ['innerHTML', 'outerHTML', 'insertAdjacentHTML']
 export default [
   {
     ignores: [
-      '**/bin/', '**/obj/', '**/dist/', 'artifacts/', '**/wwwroot/vendor/',
+      '**/bin/', '**/obj/', '**/dist/', 'artifacts/', '**/wwwroot/vendor/', 'src/Cluster.Gateway/bundle/',
       // These are not linted yet.
       'src/Cluster.Gateway/Admin/centre{,-actions,-table}.js',
       'src/Cluster.Gateway/wwwroot/actor-cluster-{client,commands,conference,files,media,rooms,session}.js',

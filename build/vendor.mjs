@@ -2,7 +2,9 @@
 //   node build/vendor.mjs           after an update of package.json
 //   node build/vendor.mjs --check   fails if the copies differ
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
 
 const PAGE_ICONS = [
   'arrow-left', 'ellipsis', 'hand', 'layout-grid', 'link', 'message-square', 'mic', 'mic-off', 'monitor-up', 'phone-off',
@@ -18,7 +20,10 @@ const COMPONENTS = 2;
 
 const read = path => readFileSync(new URL(`../node_modules/${path}`, import.meta.url), 'utf8');
 const emojibase = path => JSON.parse(read(`emojibase-data/${path}.json`));
-const licenceOf = name => `${name}\n\n${read(`${name}/LICENSE`).trim()}\n`;
+const licenceOf = name => {
+  const file = readdirSync(new URL(`../node_modules/${name}`, import.meta.url)).find(one => /^licen[sc]e/i.test(one));
+  return `${name}\n\n${read(`${name}/${file}`).trim()}\n`;
+};
 
 function iconRule(name) {
   const svg = read(`lucide-static/icons/${name}.svg`).replace(/<!--.*?-->|class="[^"]*"/gs, '').replace(/\s+/g, ' ').trim();
@@ -48,11 +53,27 @@ function translatedEmoji(language) {
   return emojiModuleOf(emojis.map(({ hexcode }) => namesOf(translated.get(hexcode))));
 }
 
+// The declarations name what is needed, and are valid as a module too.
+const { output: [markdown] } = await build({
+  input: fileURLToPath(new URL('../src/Cluster.Gateway/wwwroot/vendor/markdown.d.ts', import.meta.url)),
+  moduleTypes: { '.ts': 'js' },
+  write: false,
+  output: {
+    minify: true,
+    comments: false,
+    codeSplitting: false,
+    postBanner: '/*! markdown-it (MIT) and its parts; see LICENSES.txt. Written by build/vendor.mjs. */',
+  },
+});
+const markdownPackages =
+  new Set(markdown.moduleIds.flatMap(id => /node_modules[/\\]([^/\\]+)(?!.*node_modules)/.exec(id)?.[1] ?? []).sort());
+
 const shapes = JSON.parse(read('lucide-static/icon-nodes.json'));
 const files = {
   'Sample/wwwroot/vendor/icons.css': `/* Icons of Lucide; see LICENSES.txt. */\n${PAGE_ICONS.map(iconRule).join('')}`,
   'Sample/wwwroot/vendor/LICENSES.txt': licenceOf('lucide-static'),
-  'Gateway/wwwroot/vendor/LICENSES.txt': ['lucide-static', 'emojibase-data'].map(licenceOf).join('\n'),
+  'Gateway/wwwroot/vendor/LICENSES.txt': ['lucide-static', 'emojibase-data', ...markdownPackages].map(licenceOf).join('\n'),
+  'Gateway/wwwroot/vendor/markdown.js': markdown.code,
   'Gateway/wwwroot/vendor/icons.js':
     moduleOf('Icons of Lucide (ISC)', `{\n${SDK_ICONS.map(name => `  '${name}': ${JSON.stringify(shapes[name])},\n`).join('')}}`),
   'Gateway/wwwroot/vendor/emoji.js': englishEmoji(),

@@ -71,7 +71,7 @@ internal sealed partial class Addressees(RoomJournal journal)
         return found.ConvertAll(mention => mention.User);
     }
 
-    /// <summary>As in the browser SDK's text/markdown.js, "> 5" is a comparison.</summary>
+    /// <summary>Before a number or without a space, the sign is rather a comparison or a face.</summary>
     [GeneratedRegex(
         @"^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N}).*(?:\n>(?:[ \r].*|$))*" + $"|(?<code>{MentionParser.FencedCode})",
         RegexOptions.Multiline

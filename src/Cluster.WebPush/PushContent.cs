@@ -22,8 +22,8 @@ internal sealed class PushContent(
     IOptions<WebPushOptions> options
 )
 {
-    /// <summary>Services take 4,096 bytes, of which the encryption needs 103.</summary>
-    private const int BytesMax = 3_993;
+    /// <summary>Services take 4,096 bytes, but Firefox on Android drops a push of over about 2,900.</summary>
+    private const int BytesMax = 2_800;
     private const int TextCharactersMax = 200;
 
     private static readonly TimeSpan s_checkTimeout = TimeSpan.FromSeconds(10);

@@ -11,12 +11,13 @@ import { releasedCases } from './element-released.mjs';
 import { storeCases } from './element-store.mjs';
 import { teamCases } from './element-team.mjs';
 import { textCases } from './element-text.mjs';
+import { writingCases } from './element-writing.mjs';
 import { browser, inFreshPage } from './page.mjs';
 
 try {
   const cases = Object.entries({
     ...chatCases, ...teamCases, ...historyCases, ...embeddingCases, ...outboxCases, ...inboxCases, ...storeCases, ...releasedCases,
-    ...textCases,
+    ...textCases, ...writingCases,
   });
   await runCases(Object.fromEntries(cases.filter(([name]) => name.includes(process.argv[2] ?? ''))), inFreshPage);
 } finally {

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { runCases } from './cases.mjs';
 import { fileCases } from './live-files.mjs';
+import { peopleCases } from './live-people.mjs';
 import { reportCases } from './live-reports.mjs';
 import { threadCases } from './live-threads.mjs';
 import { browser } from './page.mjs';
@@ -15,7 +16,9 @@ let rooms = 0;
 /** Each case has its own room and users. Bob and Eve are programs. */
 async function inFreshRoom(play) {
   const room = `room-${++rooms}`;
-  const [bob, eve] = await Promise.all(['bob', 'eve'].map(name => node.client(`${name}${rooms}`)));
+  const clients = [];
+  const connect = async name => clients[clients.push(await node.client(`${name}${rooms}`)) - 1];
+  const [bob, eve] = await Promise.all(['bob', 'eve'].map(connect));
   for (const client of [bob, eve]) await client.join(room); // The first one owns the room.
   const contexts = [];
   const errors = [];
@@ -45,16 +48,16 @@ async function inFreshRoom(play) {
   }
 
   try {
-    await play({ room, bob, eve, open });
+    await play({ room, bob, eve, open, connect, url: node.url });
     assert.deepEqual(errors, []);
   } finally {
-    for (const client of [bob, eve]) client.close();
+    for (const client of clients) client.close();
     await Promise.all(contexts.map(context => context.close()));
   }
 }
 
 try {
-  const cases = Object.entries({ ...threadCases, ...fileCases, ...reportCases })
+  const cases = Object.entries({ ...threadCases, ...fileCases, ...reportCases, ...peopleCases })
     .filter(([name]) => name.includes(process.argv[2] ?? ''));
   await runCases(Object.fromEntries(cases), inFreshRoom);
 } finally {

@@ -1,6 +1,7 @@
 // A photo is sent without the place where it was taken.
 
 import assert from 'node:assert/strict';
+import { crc32 } from 'node:zlib';
 import { withoutLocation } from '../../src/Cluster.Gateway/wwwroot/outbox/location.js';
 import { runCases } from './cases.mjs';
 
@@ -17,7 +18,7 @@ function photo({ isLittle = true, hasGps = true, xmp = '' } = {}) {
 }
 
 const fileOf = (bytes, type = 'image/jpeg') => new File([bytes], 'photo.jpg', { type });
-const cleaned = async bytes => Buffer.from(await (await withoutLocation(fileOf(bytes))).arrayBuffer());
+const cleaned = async (bytes, type) => Buffer.from(await (await withoutLocation(fileOf(bytes, type))).arrayBuffer());
 
 await runCases({
   async 'the GPS directory is emptied in both byte orders, and all else stays'() {
@@ -26,6 +27,18 @@ await runCases({
       const directory = before.indexOf(LATITUDE) - 30;
       assert.ok((await cleaned(before)).equals(Buffer.from(before).fill(0, directory, directory + 30 + LATITUDE.length)));
     }
+  },
+
+  async 'a PNG and a WebP lose it too, also behind their pixels, and the PNG keeps valid checksums'() {
+    const word = value => Buffer.from(value.toString(16).padStart(8, '0'), 'hex');
+    const chunk = (type, data) => Buffer.concat([word(data.length), Buffer.from(type), data, word(crc32(data, crc32(type)))]);
+    const [before, after] = [photo(), await cleaned(photo())].map(jpeg => jpeg.subarray(12));
+    const pixels = Buffer.alloc(2 << 20, 7);
+    const png = (...chunks) => Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), chunk('IDAT', pixels), ...chunks]);
+    const webp = exif => Buffer.concat([Buffer.from('RIFF....WEBP'), pixels, Buffer.from('EXIF....'), exif]);
+    const copy = chunk('zTXt', Buffer.from('Raw profile type exif\0\0packed'));
+    assert.ok((await cleaned(png(copy, chunk('eXIf', before)), 'image/png')).equals(png(chunk('eXIf', after))));
+    assert.ok((await cleaned(webp(before), 'image/webp')).equals(webp(after)));
   },
 
   async 'coordinates in XMP are blanked'() {

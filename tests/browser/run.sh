@@ -42,9 +42,11 @@ fi
   check "the types of the source" node_modules/typescript-7/bin/tsc -p .
   check "the types of the service worker" node_modules/typescript-7/bin/tsc -p src/Cluster.WebPush
   check "the copies of other projects" node build/vendor.mjs --check
+  check "the bundle of the NuGet package" node build/bundle.mjs --check
   check "the chart of the benchmarks" node bench/chart.mjs --check
   cases texts.mjs
   cases markdown.mjs
+  cases rules.mjs
   cases converters.mjs "$work"
   cases unread.mjs
   cases timeline.mjs

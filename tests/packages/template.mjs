@@ -68,7 +68,7 @@ async function chat(ann, bob) {
   await bob.locator('[part~=input]').pressSequentially('@An');
   assert.equal((await bob.getByRole('option', { name: 'Ann' }).textContent()).trim(), 'Ann <i>Lee');
 
-  await submit(ann, 'Join or create the room sales', { 'Name of a room': ' #sales' });
+  await submit(ann, 'Join or create the public room sales', { 'Name of a room': ' #sales' });
   await shows(ann, 'sales');
   await ann.locator('[part~=details-button]').click();
   await press(ann, 'Leave the room');
@@ -137,6 +137,7 @@ async function visitTenRooms(page) {
   await connected(page);
   const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).join('\n').match(/.*\.js$/gm));
   assert.deepEqual(scripts.filter(name => !/\.\w{10}\.js$/.test(name)), []); // A published server lets browsers keep these.
+  assert.ok(scripts.length <= 10, `${scripts}`);
   assert.ok(await page.locator('link[rel=modulepreload]').count() >= scripts.length - 2);
   await client(page, own => Promise.all(Array.from({ length: 10 }, (_, index) => own.join(`room-${index}`))));
   for (let index = 0; index < 10; index++) {

@@ -37,6 +37,7 @@ internal sealed class RoomsFeature(
         new("inbox", 2, NotifyCommands.Statements),
         new("names", 1, DirectoryNames.Statements),
         new("name-index", 1, DisplayNames.IndexStatements),
+        new("user-id-source", 1, UserIdSourceTable.Statements),
         new("threads", 1, store => new ReplyTable(store).Statements),
     ];
 

@@ -54,7 +54,7 @@ internal sealed class OptionsFeature(NodeState node, ClusterOptions options, str
     {
         var errors = TrialSettings.Find(
             Options.Secrets.FirstOrDefault(),
-            configuration[$"{section}:Store:Sqlite"],
+            configuration[$"{section}:Store:Sqlite"] ?? configuration.GetConnectionString(PlatformExtensions.Name),
             node.Store.File is { } file && !File.Exists(file) ? file : null,
             AppContext.BaseDirectory
         );

@@ -10,7 +10,7 @@ namespace ActorCluster.Hosting;
 /// <summary>Adapts a node to Aspire, Kubernetes and similar platforms. See docs/kubernetes.md.</summary>
 public static class PlatformExtensions
 {
-    private const string Name = "actorcluster";
+    internal const string Name = "actorcluster";
 
     /// <summary>
     /// Works like <see cref="ClusterNodeExtensions.WithClusterNode"/> with the section <c>Cluster</c>, but with two
@@ -56,8 +56,8 @@ public static class PlatformExtensions
                     : new() { Sqlite = connection };
             else if (options.Store.IsEmpty)
                 throw new ClusterStartException(
-                    $"There is no database. Set ConnectionStrings:{Name}, for example to 'Data Source=data/chat.db', "
-                        + "or Cluster:Store:Postgres."
+                    $"There is no database. Set ConnectionStrings:{Name}, for example to "
+                        + "'Data Source=/var/lib/chat/chat.db', or Cluster:Store:Postgres."
                 );
         }
     }

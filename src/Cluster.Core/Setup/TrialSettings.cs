@@ -6,7 +6,7 @@ internal static class TrialSettings
     private const string PublishedSecret = "only-for-a-trial";
 
     /// <param name="secret">The current secret.</param>
-    /// <param name="configured">The value of <c>Cluster:Store:Sqlite</c> in the configuration, if any.</param>
+    /// <param name="configured">The setting that names the database, if the configuration has one.</param>
     /// <param name="newFile">The full path of the SQLite file, if the node would create it.</param>
     /// <param name="programFolder">The program's folder, with a separator at its end.</param>
     public static IEnumerable<string> Find(string? secret, string? configured, string? newFile, string programFolder)
@@ -18,7 +18,8 @@ internal static class TrialSettings
             newFile?.StartsWith(programFolder, StringComparison.Ordinal) == true
             && configured?.Contains(programFolder, StringComparison.Ordinal) == false
         )
-            yield return $"Cluster:Store:Sqlite is a relative path, so the node would create {newFile} in its own "
-                + "folder, and a release in another folder would start without the data. Give the file's full path.";
+            yield return $"Cluster:Store:Sqlite or the connection string has a relative path, so the node would create "
+                + $"{newFile} in its own folder, and a release in another folder would start without the data. "
+                + "Give the file's full path.";
     }
 }

@@ -21,7 +21,7 @@ internal sealed class TargetCheck(string[] parameters, bool hasRoom)
     /// Parameters that filter the results of some routes. Other paged routes reject them instead of returning
     /// unfiltered results.
     /// </summary>
-    private static readonly string[] s_filters = ["since", "until", "author", "reply", "invited"];
+    private static readonly string[] s_filters = ["since", "until", "author", "reply", "invited", "banned"];
 
     /// <summary>Creates the check for a route.</summary>
     /// <param name="description">The OpenAPI document, which lists each route's parameters.</param>

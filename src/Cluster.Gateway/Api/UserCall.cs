@@ -49,6 +49,8 @@ internal class UserCall(ClusterGateway gateway, Credentials credentials)
         var credentials = Credentials.FromRequest(context, gateway.Options);
         if (credentials.User is null)
             throw new ApiProblem("NoUser", credentials.Error);
+        if (await gateway.IdSource.CheckAsync(credentials).ConfigureAwait(false) is { } otherSource)
+            throw new ApiProblem("NoUser", otherSource);
         if (credentials.ExpiresAt <= gateway.UtcNow)
             throw new ApiProblem("Expired", "The sign-in has expired; get a new token.");
         await gateway.StoreSignInAsync(credentials).ConfigureAwait(false);

@@ -11,6 +11,8 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Routing.Constraints;
+using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -33,6 +35,7 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IPostConfigureOptions<CookieAuthenticationOptions>, CookieSignOut>()
         );
+        services.AddHostedService<UnfollowedAccounts>();
         services.TryAddSingleton<IUserIdChoice, GatewayChoices>();
         services.TryAddSingleton<IGuestChoice, GatewayChoices>();
         services.TryAddSingleton<NoticePolicy>();
@@ -80,21 +83,21 @@ public static class ClusterEndpoints
             )
             .AllowAnonymous();
 
-        // WithOrder(1) gives precedence to an application's own route with this path.
-        MapSocket($"{pattern.TrimEnd('/')}/guest", isForGuests: true).AllowAnonymous().WithOrder(1);
-        return MapSocket(pattern, isForGuests: false).WithMetadata(HandshakeFilter.Marker);
+        MapSocket(YieldingPattern(pattern, "guest"), isForGuests: true).AllowAnonymous();
+        return MapSocket(RoutePatternFactory.Parse(pattern), isForGuests: false).WithMetadata(HandshakeFilter.Marker);
 
         // Over HTTPS browsers speak HTTP/2, and there a WebSocket begins with CONNECT.
-        IEndpointConventionBuilder MapSocket(string path, bool isForGuests) =>
-            endpoints.MapMethods(
-                path,
-                [HttpMethods.Get, HttpMethods.Connect],
-                endpoints
-                    .CreateApplicationBuilder()
-                    .UseWebSockets()
-                    .Use(_ => context => AcceptAsync(getGateway(), context, isForGuests))
-                    .Build()
-            );
+        IEndpointConventionBuilder MapSocket(RoutePattern path, bool isForGuests) =>
+            endpoints
+                .Map(
+                    path,
+                    endpoints
+                        .CreateApplicationBuilder()
+                        .UseWebSockets()
+                        .Use(_ => context => AcceptAsync(getGateway(), context, isForGuests))
+                        .Build()
+                )
+                .WithMetadata(new HttpMethodMetadata([HttpMethods.Get, HttpMethods.Connect]));
     }
 
     /// <summary>
@@ -126,10 +129,8 @@ public static class ClusterEndpoints
             return Results.Json(new HealthReport(status, reason), StatusJson.Default.HealthReport, statusCode: status);
         });
         routes
-            .MapMethods("/CAMServer/healthcheck", [HttpMethods.Get, HttpMethods.Head], () =>
-                CheckBalancerHealth(getNode())
-            )
-            .WithOrder(1);
+            .Map(YieldingPattern("/CAMServer", "healthcheck"), () => CheckBalancerHealth(getNode()))
+            .WithMetadata(new HttpMethodMetadata([HttpMethods.Get, HttpMethods.Head]));
     }
 
     /// <summary>
@@ -234,4 +235,15 @@ public static class ClusterEndpoints
         context.Response.ContentType = "text/plain; charset=utf-8";
         return context.Response.WriteAsync(reason + "\n");
     }
+
+    /// <summary>
+    /// Returns the pattern of one path. Its last segment is a parameter with a single value, so it yields to an
+    /// application's own route with that path, but not to a catch-all route.
+    /// </summary>
+    private static RoutePattern YieldingPattern(string folder, string segment) =>
+        RoutePatternFactory.Parse(
+            $"{folder.TrimEnd('/')}/{{{segment}}}",
+            defaults: null,
+            parameterPolicies: new RouteValueDictionary { [segment] = new StringRouteConstraint(segment) }
+        );
 }

@@ -195,7 +195,9 @@ internal static class CommandBindings
         [CommandNames.Members] = new UnorderedBinding<IReadOnlyList<RoomMember>>(
             AddressRequirement.Room,
             (room, frame) =>
-                new MembersRequest(room!, frame.Fields.Behind, frame.Limit) { Invited = frame.Fields.Invited },
+                frame.Fields.Banned
+                    ? new BansRequest(room!, frame.Fields.Behind, frame.Limit)
+                    : new MembersRequest(room!, frame.Fields.Behind, frame.Limit) { Invited = frame.Fields.Invited },
             (json, members, _) => RoomFrames.WriteMembers(json, members)
         ),
         [CommandNames.Attach] = new(AddressRequirement.ChatRoom, frame =>

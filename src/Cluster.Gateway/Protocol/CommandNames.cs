@@ -330,7 +330,8 @@ internal static class CommandNames
     /// <summary>Query for members and admins: the members, sorted by user id.</summary>
     /// <value>
     /// A room, and <c>limit</c> (1 to 500); optional <c>behind</c> (the last user id of the previous page), and
-    /// <c>"invited":true</c> to list invited users instead.
+    /// <c>"invited":true</c> to list invited users instead. A moderator lists the banned ones with
+    /// <c>"banned":true</c>.
     /// </value>
     /// <returns><c>members</c>, each with <c>user</c> and <c>role</c>.</returns>
     public const string Members = "members";

@@ -65,7 +65,7 @@ internal sealed class FieldCheck
         [CommandNames.Mentions] = ["before", "limit"],
         [CommandNames.Directory] = ["behind", "limit", "text"],
         [CommandNames.Block] = ["off"],
-        [CommandNames.Members] = ["behind", "limit", "invited"],
+        [CommandNames.Members] = ["behind", "limit", "invited", "banned"],
         [CommandNames.Attach] = ["name", "bytes"],
         [CommandNames.Rooms] = ["after", "withLast"],
         [CommandNames.Users] = ["users", "text", "limit"],
@@ -172,6 +172,7 @@ internal sealed class FieldCheck
             (
                 "off"
                     or "invited"
+                    or "banned"
                     or "streamed"
                     or "last"
                     or "onlyMessages"

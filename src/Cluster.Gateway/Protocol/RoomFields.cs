@@ -131,6 +131,9 @@ internal sealed record RoomFields
     /// <summary>For <c>members</c>: true to list the invited users instead of the members.</summary>
     public bool Invited { get; init; }
 
+    /// <summary>For <c>members</c>: true to list the banned users instead.</summary>
+    public bool Banned { get; init; }
+
     /// <summary>For <c>say</c>: true if the message stays open, so that <c>append</c> can add text to it.</summary>
     public bool IsStreamed { get; init; }
 
@@ -200,6 +203,7 @@ internal sealed record RoomFields
             SeenAt = Number("seenAt", 0, ref error),
             IsOff = Flag("off"),
             Invited = Flag("invited"),
+            Banned = Flag("banned"),
             IsStreamed = Flag("streamed"),
             IsLast = Flag("last"),
             OnlyMessages = Flag("onlyMessages"),

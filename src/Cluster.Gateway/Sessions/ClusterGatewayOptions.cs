@@ -21,7 +21,8 @@ public sealed class ClusterGatewayOptions
     /// <summary>
     /// The claim that is the user id, 1 to 64 user-perceived characters. Rooms and messages are stored under it, so it
     /// must never change for a user. By default it is <c>sub</c> or <c>NameIdentifier</c>, and
-    /// <c>Identity.Name</c> only for a user who has neither. Such a name is rejected if it has an <c>@</c>.
+    /// <c>Identity.Name</c> only for a user who has neither. The first sign-in decides between the two for
+    /// its database. A default id that looks like an email address is rejected.
     /// </summary>
     /// <remarks>On a database that got its users from 0.5.0 or earlier, a node does not start without it.</remarks>
     public string? UserIdClaim { get; set; }

@@ -20,11 +20,14 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         "http://schemas.xmlsoap.org/ws/2005/05/identity/claimproperties/ShortTypeName";
 
     private const string AddressAsId =
-        "The sign-in has only a name that looks like an email address, which all users would see as its id. Add a "
-        + "claim sub with an id that never changes, or set UserIdClaim in AddClusterGateway.";
+        "The sign-in's id looks like an email address, which all users would see. Give it a claim sub with an id that "
+        + "never changes, or name the claim with UserIdClaim in AddClusterGateway.";
 
     /// <summary>The user id; null if the principal has no valid one.</summary>
     public string? User { get; init; }
+
+    /// <summary>The claim that has given the id, unless the application has chosen one.</summary>
+    public string? DefaultIdSource { get; private init; }
 
     /// <summary>The link by which a conference guest connected; null for a user of the application.</summary>
     public GuestLink? Guest { get; init; }
@@ -51,7 +54,11 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var user = options.AccountIdOf?.Invoke(principal) ?? FindUserId(principal, options.UserIdClaim);
         if (user is null || !ChatNames.IsUser(user))
             return new(principal, expiry) { Error = DescribeMissingUser(context, options) };
-        if (options.UserIdClaim is null && IsOnlyAnAddress(user, principal))
+        if (
+            options.UserIdClaim is null
+            && user.Split('@') is [_, var domain]
+            && domain.Contains('.', StringComparison.Ordinal)
+        )
             return new(principal, expiry) { Error = AddressAsId };
         var displayNameClaim = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
         var displayName =
@@ -62,6 +69,10 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         return new(principal, expiry)
         {
             User = user,
+            DefaultIdSource =
+                options.UserIdClaim is not null ? null
+                : FindClaimValue(principal, "sub") is null ? ClusterGatewayOptions.IdentityName
+                : "sub",
             DisplayName = displayName.Length == 0 || displayName == user || mayBeAddress ? null : displayName,
         };
     }
@@ -85,11 +96,6 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
                 + $"in '{options.UserIdClaim ?? "sub' or 'Identity.Name"}'; "
                 + "sign in with one, or set UserIdClaim in AddClusterGateway."
             : DescribeRejection(context.Request);
-
-    private static bool IsOnlyAnAddress(string user, ClaimsPrincipal principal) =>
-        user == principal.Identity?.Name
-        && user.Contains('@', StringComparison.Ordinal)
-        && FindClaimValue(principal, "sub") is null;
 
     private static string? FindUserId(ClaimsPrincipal principal, string? claim) =>
         claim switch

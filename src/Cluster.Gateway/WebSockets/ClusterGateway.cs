@@ -91,6 +91,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Users = services.GetService<UserLookup>(),
         };
         MistakenNames = Dispatcher.Users is null ? new(host, Dispatcher, _time) : null;
+        IdSource = new UserIdSource(host);
         _displayNames = new DisplayNameWriter(host, Dispatcher, services.GetService<IClientSessions>(), _time);
         if (Dispatcher.Authorizer is not null && services.GetService<NoticePolicy>() is { IsAsked: true } notices)
             _notices = notices;
@@ -120,6 +121,8 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
     public ClusterGatewayOptions Options { get; }
 
     public AccessTokens AccessTokens { get; }
+
+    public UserIdSource IdSource { get; }
 
     public PolicyReviews Reviews { get; }
 
@@ -240,6 +243,11 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
         if (credentials.User is null)
         {
             await RejectAsync(socket, "NoUser", credentials.Error).ConfigureAwait(false);
+            return;
+        }
+        if (await IdSource.CheckAsync(credentials).ConfigureAwait(false) is { } otherSource)
+        {
+            await RejectAsync(socket, "NoUser", otherSource).ConfigureAwait(false);
             return;
         }
         if (credentials.ExpiresAt <= UtcNow)

@@ -339,7 +339,7 @@ export class ClusterClient {
   /** Replaces the room's type and data. An omitted field is cleared. */
   setData(room: Room, content?: MessageContent): Promise<Sequenced>;
   info(room: Room): Promise<RoomInfo>;
-  members(room: Room, options?: { behind?: string; invited?: boolean; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
+  members(room: Room, options?: { behind?: string; invited?: boolean; banned?: boolean; limit?: number }): Promise<{ members: { user: string; role: Role | '' }[] }>;
   /** Returns up to 1,000 entries. If there are more, pass the result's `after` to get the next page. */
   rooms(options?: {
     after?: number;

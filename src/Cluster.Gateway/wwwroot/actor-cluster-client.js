@@ -246,7 +246,7 @@ export class ClusterClient {
   pinnedMessages(room, { before } = {}) { return this.#run('pinnedMessages', room, given({ before })); }
 
   /** {members: [{user, role}]}: by name, from the one after `behind`. */
-  members(room, { behind, invited, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind, invited }), limit }); }
+  members(room, { behind, invited, banned, limit = 500 } = {}) { return this.#run('members', room, { ...given({ behind, invited, banned }), limit }); }
 
   /** {rooms: [{room, title, role, invited, since, head, read, unread, at}]}: what the user is in or invited to. */
   rooms({ after, known = [], withLast } = {}) {

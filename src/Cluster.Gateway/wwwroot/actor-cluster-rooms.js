@@ -35,24 +35,16 @@ export function roomOf(frame) {
   return kind ? MARKS[kind] + frame[kind] : frame.room;
 }
 
-/** Fields that a frame lacks get a value, so that nobody downstream sees `undefined`. */
+/** Every field that the server sends stays. Those that a frame lacks get a value, so that nobody downstream sees `undefined`. */
 export const itemOf = raw => ({
-  from: raw.from || raw.seq, seq: raw.seq, kind: raw.kind ?? 'unknown', user: raw.user ?? '', text: raw.text ?? '', at: raw.at ?? 0,
+  ...raw,
+  from: raw.from || raw.seq, kind: raw.kind ?? 'unknown', user: raw.user ?? '', text: raw.text ?? '', at: raw.at ?? 0,
   joined: raw.joined ?? 0, left: raw.left ?? 0, members: raw.members ?? 0,
   ...(raw.kind === 'message' && { reply: raw.reply ?? 0, edited: raw.edited === true, deleted: raw.deleted === true, reactions: raw.reactions ?? {}, files: raw.files ?? [] }),
-  ...(raw.of && { of: raw.of, off: raw.off === true }),
+  ...(raw.of && { off: raw.off === true }),
   ...(raw.kind === 'edited' && { text: raw.text ?? null }), // null: another change followed, which has an item of its own.
-  ...(raw.act && { act: raw.act, whom: raw.whom ?? '', media: raw.media ?? [] }),
-  ...(raw.type && { type: raw.type }),
-  ...(raw.data !== undefined && { data: raw.data }),
-  ...(raw.answers && { answers: raw.answers }),
-  ...(raw.inRoom && { inRoom: true }),
-  ...(raw.sharedHistory && { sharedHistory: true }),
-  ...(raw.endSeq && { endSeq: raw.endSeq }),
-  ...(raw.stream && { stream: raw.stream }),
-  ...(raw.system === true && { system: true }),
+  ...(raw.act && { whom: raw.whom ?? '', media: raw.media ?? [] }),
   ...((raw.kind === 'placed' || raw.kind === 'assigned') && { node: raw.node ?? null }),
-  ...(raw.listed !== undefined && { listed: raw.listed }),
 });
 
 /** The stream of one room: what was delivered, what is held behind a gap. Says which items come next; asks nobody. */

@@ -16,7 +16,7 @@ worker.addEventListener('notificationclick', event => {
 });
 
 /**
- * Browsers end a subscription whose pushes show nothing. The tag is that of an open page's own notification, which this replaces quietly.
+ * Browsers end a subscription whose pushes show nothing. An open page shows its own through this worker, and this replaces it quietly.
  * @param {Push} push
  */
 async function show({ room, kind, seq, at, badge, title, text }) {
@@ -27,10 +27,12 @@ async function show({ room, kind, seq, at, badge, title, text }) {
     tag: room,
     timestamp: at,
     icon: settings.get('icon') ?? undefined,
-    renotify: shown.some(({ tag, data }) => tag === room && data.fragment !== fragment),
-    data: { fragment },
+    renotify: shown.some(({ tag, data }) => tag === room && data.seq !== seq),
+    data: { fragment, seq },
   };
   await worker.registration.showNotification(title || `${settings.get('text')}`, options);
+  // Safari ignores the tag, and would keep the room's earlier notifications.
+  for (const earlier of (await worker.registration.getNotifications({ tag: room })).slice(0, -1)) earlier.close();
   await worker.navigator.setAppBadge?.(badge);
 }
 

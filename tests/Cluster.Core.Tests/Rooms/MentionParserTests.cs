@@ -101,6 +101,7 @@ public sealed class MentionParserTests
     [InlineData("`@ida/node` `Hello @ida world` ``a ` @ida``")]
     [InlineData("```js\nHello @ida\n\n@ida\n```")]
     [InlineData("> ~~~\n> @ida")]
+    [InlineData("```\nfence = '```';\n@ida\n```")]
     [InlineData("@\u200bida")]
     public void Addresses_and_code_mention_nobody(string text) => Assert.Equal("", UsersIn(text, "ida"));
 

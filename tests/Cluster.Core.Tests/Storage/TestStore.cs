@@ -88,6 +88,7 @@ internal sealed class TestStore : IDisposable
                     .. RoomSchema.ForConversations(Address),
                     .. RoomSchema.ForBlockers(Address),
                     .. DisplayNames.IndexStatements(Address),
+                    .. UserIdSourceTable.Statements(Address),
                     .. FileTables.Statements(Address),
                     .. FileTables.StatementsForStores(Address),
                     .. FileTables.StatementsForHashes(Address),

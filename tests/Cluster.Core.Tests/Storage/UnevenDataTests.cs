@@ -75,6 +75,8 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("ThreadsAsync", (s, _) => Count(s.ThreadsAsync(Hall, [100], 200))) { FindsNothing = true },
         new("DraftAsync", (s, _) => Count(s.DraftAsync(Hall, 100, "ann"))) { FindsNothing = true },
         new("BearersOfNameAsync", (s, _) => Count(s.BearersOfNameAsync("user 7"))),
+        new("BannedAsync", (s, _) => Count(s.BannedAsync("7"))) { FindsNothing = true },
+        new("UserIdSourceAsync", (s, _) => Count(s.UserIdSourceAsync("sub"))) { FindsNothing = true },
         new("DisplayNamesAsync", (s, _) => Count(s.DisplayNamesAsync(["user7"]))),
         new("MembersAsync", (s, _) => Count(s.MembersAsync(Hall, "", 5))),
         new("ReceiptsAsync", (s, _) => Count(s.ReceiptsAsync(Hall))),

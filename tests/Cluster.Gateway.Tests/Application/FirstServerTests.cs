@@ -6,6 +6,7 @@ using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
@@ -68,6 +69,70 @@ public sealed class FirstServerTests
 
         Assert.Equal(id, credentials.User);
         Assert.Equal(id is null, credentials.Error.Contains("email address", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void An_email_address_is_no_default_id_in_any_claim()
+    {
+        var user = new ClaimsIdentity([new(ClaimTypes.NameIdentifier, "ann@example.com")], "own");
+
+        Assert.Null(Credentials.FromRequest(new DefaultHttpContext { User = new(user) }, new()).User);
+    }
+
+    [Theory]
+    [InlineData("sub", ClaimTypes.Name)]
+    [InlineData(ClaimTypes.Name, ClaimTypes.NameIdentifier)]
+    public async Task All_default_ids_come_from_the_claim_of_the_first_sign_in(string first, string later)
+    {
+        using var folder = new TempFolder();
+        foreach (var (claim, status) in new[] { (first, 200), (later, 401), (first, 200) })
+        {
+            await using var node = await RealNode.StartAsync(folder, map: app =>
+            {
+                app.Use(
+                    (context, next) =>
+                    {
+                        context.User = new(new ClaimsIdentity([new(claim, "2")], "own"));
+                        return next(context);
+                    }
+                );
+                app.MapClusterApi();
+            });
+            using var http = new HttpClient { BaseAddress = node.Url };
+
+            Assert.Equal(status, (int)(await http.GetAsync("api/chat/rooms")).StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task Identity_without_the_accounts_call_stops_the_start()
+    {
+        using var folder = new TempFolder();
+        var builder = TestApp.Builder(folder);
+        builder.Services.AddIdentity<IdentityUser, IdentityRole>();
+        await using var app = builder.Build();
+
+        var failure = await Assert.ThrowsAsync<ClusterStartException>(() => app.StartAsync());
+
+        Assert.Contains("AddClusterAccounts", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_conversation_that_a_page_has_only_shown_is_not_listed_for_the_other_user()
+    {
+        using var folder = new TempFolder();
+        await using var node = await RealNode.StartAsync(folder);
+        await using var eve = await RawClient.GreetAsync(node.Url, "eve");
+        var rooms = node.Get<IChatRooms>();
+
+        await eve.AskAsync(1, """ "cmd":"join","direct":"fay","unowned":true """);
+        Assert.Empty(await rooms.RoomsOfAsync("fay"));
+        await using var fay = await RawClient.GreetAsync(node.Url, "fay");
+        await fay.AskAsync(1, """ "cmd":"rooms" """);
+        await eve.AskAsync(2, """ "cmd":"say","direct":"fay","text":"Hello" """);
+
+        await fay.NextAsync("rooms");
+        Assert.Equal(1, Assert.Single(await rooms.RoomsOfAsync("fay")).Unread);
     }
 
     [Fact]

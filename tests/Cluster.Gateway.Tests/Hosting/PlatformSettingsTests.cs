@@ -83,6 +83,26 @@ public sealed class PlatformSettingsTests : IDisposable
         });
     }
 
+    [Theory]
+    [InlineData("/{**rest}", "status", "WebSocket")]
+    [InlineData("/CAMServer/healthcheck", "own", "WebSocket")]
+    [InlineData("/ws/guest", "status", "own")]
+    public async Task Only_an_own_route_with_the_same_path_replaces_one_of_ours(string own, string health, string guest)
+    {
+        var app = TestApp.Builder(_folder).Build();
+        app.MapClusterHealth();
+        app.MapClusterGateway("/ws");
+        app.MapGet(own, context => context.Response.WriteAsync("own"));
+        await TestApp.RunAsync(app, async () =>
+        {
+            using var http = new HttpClient { BaseAddress = new(app.Urls.Single()) };
+            async Task<string> GetAsync(string path) => await (await http.GetAsync(path)).Content.ReadAsStringAsync();
+
+            Assert.Contains(health, await GetAsync("/CAMServer/healthcheck"));
+            Assert.Contains(guest, await GetAsync("/ws/guest"));
+        });
+    }
+
     [Fact]
     public async Task Cookies_under_a_path_base_have_names_of_their_own()
     {

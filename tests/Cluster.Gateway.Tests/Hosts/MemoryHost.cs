@@ -198,6 +198,11 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
 
     public Task<IReadOnlyList<string>?> BearersOfNameAsync(string name) => Task.FromResult<IReadOnlyList<string>?>([]);
 
+    public Task<IReadOnlyList<string>?> BannedAsync(string room) => Task.FromResult<IReadOnlyList<string>?>([]);
+
+    public Task<IReadOnlyList<string>?> UserIdSourceAsync(string claim) =>
+        Task.FromResult<IReadOnlyList<string>?>([claim]);
+
     public Task<IReadOnlyList<string>?> ClaimsAsync(string user) =>
         Task.FromResult<IReadOnlyList<string>?>(_claims.TryGetValue(user, out var data) ? [data] : []);
 

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
@@ -76,6 +77,14 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomMember>?> MembersAsync(string room, string behind, int limit, bool invited = false) =>
         ReadAsync(() => journal.Lists.MembersAsync(room, behind, limit, invited));
 
+    public Task<IReadOnlyList<string>?> BannedAsync(string room) =>
+        ReadAsync(async () =>
+        {
+            var replay = new RoomReplay(journal.Store, journal.Reader);
+            var memory = await replay.LoadAsync(RoomJournal.IdOf(room), new ChatRoom(room)).ConfigureAwait(false);
+            return memory.Save(0).Metadata.Banned.ToList();
+        });
+
     public Task<IReadOnlyList<string>?> BlockedByAsync(string user, string other = "") =>
         ReadAsync(() => journal.Conversations.BlockedByAsync(user, other));
 
@@ -106,7 +115,8 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         // have left behind. No such hiding can exist if the join is the conversation's first event.
         var hiddenBefore = reply.Remark == ReplyRemark.AlreadyIn ? long.MaxValue : reply.Seq;
         if (hiddenBefore == 1)
-            return true;
+            return command is not JoinCommand { CreatesUnowned: true }
+                || await HideFromOtherAsync(room, command.User).ConfigureAwait(false);
 
         // Browser clients join every room that they list, and few of those are hidden. So read first, which saves most
         // joins a write.
@@ -173,6 +183,18 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<string>?> BearersOfNameAsync(string name) =>
         ReadAsync(() => journal.Names.BearersAsync(name));
 
+    public async Task<IReadOnlyList<string>?> UserIdSourceAsync(string claim)
+    {
+        var stored = await ReadStoredAsync().ConfigureAwait(false);
+        return
+            stored is [] && await WriteAsync(UserIdSourceTable.AddIfFirst(journal.Store, claim)).ConfigureAwait(false)
+            ? await ReadStoredAsync().ConfigureAwait(false)
+            : stored;
+
+        Task<IReadOnlyList<string>?> ReadStoredAsync() =>
+            ReadAsync(() => journal.Reader.ReadAsync(UserIdSourceTable.Select(journal.Store), row => row.GetString(0)));
+    }
+
     public Task<bool> SetDisplayNameAsync(string user, string name) => WriteAsync(journal.Names.Set(user, name));
 
     public async Task<bool> SetDirectoryNamesAsync(
@@ -185,6 +207,17 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
 
     public Task<bool> WriteAsync(IReadOnlyList<ReadPositionUpdate> marks) =>
         WriteAsync(journal.Rows.AdvanceReadPositions(marks), marks.Count);
+
+    /// <summary>A page has merely shown a conversation. The other user learns of it with its first message.</summary>
+    private async Task<bool> HideFromOtherAsync(string room, string visitor)
+    {
+        if (RoomKey.UsersOf(room).FirstOrDefault(user => user != visitor) is not { } other)
+            return true;
+        if (!await WriteAsync(journal.Conversations.Hide(room, other, upTo: 1)).ConfigureAwait(false))
+            return false;
+        notifyRoomsChanged(other);
+        return true;
+    }
 
     private Task<bool> WriteAsync(StoreStatement statement, int rows = 1) => WriteAsync([statement], rows);
 

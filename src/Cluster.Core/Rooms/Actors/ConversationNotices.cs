@@ -24,6 +24,9 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
     private readonly Dictionary<string, long> _leftAt = new(StringComparer.Ordinal);
     private bool _mayBeHidden = true;
 
+    /// <summary>Whether a page has shown the conversation, which hides a new one from the other user.</summary>
+    private bool _isVisited;
+
     /// <summary>Creates an instance; null for a room that is not a direct conversation.</summary>
     public static ConversationNotices? Of(string room, RoomActorSetup setup, JournalStore store) =>
         RoomKey.KindOf(room) == RoomKind.Direct ? new(room, setup, store) : null;
@@ -33,6 +36,7 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
     /// </summary>
     public void OnDecided(RoomCommand command, long head)
     {
+        _isVisited |= command is JoinCommand { CreatesUnowned: true };
         if (command is LeaveCommand && RoomKey.IsConversationOf(room, command.User))
             _leftAt[command.User] = head;
         else if (command is JoinCommand && _leftAt.Remove(command.User))
@@ -51,6 +55,8 @@ internal sealed class ConversationNotices(string room, RoomActorSetup setup, Jou
             case CreatedEvent:
                 _leftAt.Clear();
                 _mayBeHidden = false;
+                if (_isVisited && RoomKey.UsersOf(room).FirstOrDefault(user => user != stored.Event.User) is { } other)
+                    _leftAt[other] = seq;
                 break;
             case BlockedEvent: // The blocker's list of invitations changes, and so does what the other may see of them.
                 foreach (var user in RoomKey.UsersOf(room))

@@ -11,8 +11,9 @@ internal static partial class MentionParser
     /// <summary>The maximum number of <c>@</c> signs that are examined in one message.</summary>
     public const int SignsMax = 100;
 
-    /// <summary>The pattern of a fenced block of code, which may lack its end.</summary>
-    public const string FencedCode = @"(?sm:^(?>[ >]*)(?<fence>(?>`{3,}|~{3,})).*?(?:(?>\k<fence>[`~]*)|\z))";
+    /// <summary>The pattern of a fenced block of code. It ends with a fence at the end of a line, or never.</summary>
+    public const string FencedCode =
+        @"(?sm:^(?>[ >]*)(?<fence>(?>`{3,})(?![^`\n]*`)|(?>~{3,})).*?(?:(?>\k<fence>[`~]*)(?=[ \r]*(?![^\n]))|\z))";
 
     public static bool HasAtSign(string text) => text.AsSpan().ContainsAny('@', '＠');
 

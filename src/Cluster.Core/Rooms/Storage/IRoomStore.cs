@@ -115,8 +115,14 @@ internal interface IRoomStore
     /// <summary>Returns those of some users who are members of a room that a user is in, or is invited to.</summary>
     Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others);
 
+    /// <summary>Returns the users who are banned from a chat room, in ordinal order.</summary>
+    Task<IReadOnlyList<string>?> BannedAsync(string room);
+
     /// <summary>See <see cref="DisplayNames.BearersAsync"/>.</summary>
     Task<IReadOnlyList<string>?> BearersOfNameAsync(string name);
+
+    /// <summary>Returns the one claim that gives default user ids. The first caller decides it.</summary>
+    Task<IReadOnlyList<string>?> UserIdSourceAsync(string claim);
 
     /// <summary>Stores a display name.</summary>
     Task<bool> SetDisplayNameAsync(string user, string name);

@@ -133,8 +133,7 @@ function confirmed(label, question, action, sign) {
     node.ariaLabel = node.title = isAsking ? question : label;
     node.className = isAsking ? 'danger' : sign ? 'tool' : '';
   };
-  const node = button('', (_, { detail: clicks }) => {
-    if (clicks > 1) return;
+  const node = button('', () => {
     const isConfirmed = node.textContent === question;
     show(!isConfirmed);
     if (isConfirmed) action();

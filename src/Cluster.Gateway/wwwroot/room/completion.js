@@ -20,6 +20,8 @@ export class Completion {
   #found = [];
   #chosen = 0;
   #timer = 0;
+  /** The text before the cursor for which the suggestions were found. */
+  #asked = '';
 
   /**
    * Create it before adding other key listeners to the field. The field needs an id and a parent.
@@ -36,6 +38,7 @@ export class Completion {
     input.ariaAutoComplete = 'list';
     input.setAttribute('aria-controls', this.#list.id);
     input.addEventListener('input', () => this.#changed());
+    for (const type of ['click', 'keyup']) input.addEventListener(type, () => this.#closeIfLeft());
     input.addEventListener('blur', () => this.#show([]));
     /** @type {HTMLElement} */ (input).addEventListener('keydown', event => this.#keyDown(event));
     this.#list.addEventListener('mousedown', event => event.preventDefault()); // The field keeps the focus.
@@ -44,7 +47,7 @@ export class Completion {
   get #before() { return this.#input.value.slice(0, this.#input.selectionStart ?? undefined); }
 
   #changed() {
-    const before = this.#before;
+    const before = this.#asked = this.#before;
     this.#show([]);
     this.#timer = setTimeout(async () => {
       const found = await this.#suggest(before).catch(() => []); // If the search fails, the user can still type the name in full.
@@ -52,8 +55,12 @@ export class Completion {
     }, PAUSE_MS);
   }
 
+  /** A suggestion replaces what precedes the cursor, so it holds only while the cursor stays. */
+  #closeIfLeft() { if (this.#before !== this.#asked) this.#show([]); }
+
   /** @param {KeyboardEvent} event */
   #keyDown(event) {
+    this.#closeIfLeft();
     const count = this.#found.length;
     if (count === 0 || isComposing(event)) return;
     if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {

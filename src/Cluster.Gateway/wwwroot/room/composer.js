@@ -45,6 +45,7 @@ export class Composer {
   #emoji;
   #chips;
   #excess = element('div', { part: 'limit', class: 'limit', role: 'alert' });
+  #mentioned = element('div', { part: 'mentioned-names', class: 'note naming' });
   /** @type {Conversation | null} */
   #conversation = null;
   #thread = 0;
@@ -68,8 +69,12 @@ export class Composer {
     });
     const row = element('div', { class: 'row' }, this.#attach, this.#picker, this.#input, this.#emoji, this.#send);
     const inRoom = options.offersRoom && element('label', { part: 'in-room', class: 'in-room' }, this.#inRoom, t('Also send to the room'));
-    this.node = element('div', { part: 'composer', class: 'composer' }, this.#chips.node, this.#excess, row, inRoom);
-    completeText(this.#input, async text => this.#conversation?.mentionable?.find(text) ?? [], options.words);
+    this.node = element('div', { part: 'composer', class: 'composer' }, this.#chips.node, this.#excess, this.#mentioned, row, inRoom);
+    completeText(this.#input, async text => {
+      const people = await this.#conversation?.mentionable?.find(text) ?? [];
+      this.draw(); // It may have read the members.
+      return people;
+    }, options.words);
     this.#inRoom.addEventListener('change', () => this.focus());
     this.#input.addEventListener('keydown', event => this.#keyDown(event));
     this.#input.addEventListener('input', () => this.#typed(this.#input.value));
@@ -141,6 +146,10 @@ export class Composer {
   addFiles(files) {
     const { notify, words: { t } } = this.#options;
     if (!this.#conversation?.isChatRoom) return;
+    if (this.#unsent.edit) {
+      notify(t('Save or cancel your edit first.'));
+      return;
+    }
     const chosen = [...files ?? []];
     const bytesMax = fileBytesMaxOf(this.#conversation.client);
     const all = [...this.#unsent.files, ...chosen.filter(file => file.size > 0 && file.size <= bytesMax)];
@@ -193,6 +202,11 @@ export class Composer {
     setText(this.#excess, count > limit ? t('This text has {count} characters. Shorten it to {limit} to send it.', values) : '');
     this.#chips.draw(this.#unsent, conversation);
     this.#input.ariaDescription = this.#chips.summary;
+    const { words } = this.#options;
+    const mentioned = conversation?.mentionable?.membersIn(shown) ?? [];
+    const names = words.listOf(mentioned, user => conversation?.profiles.nameOf(user, words) ?? user);
+    setText(this.#mentioned, names && t('Mentions {names}', { names }));
+    if (!CSS.supports('field-sizing', 'content')) fitToText(this.#input);
   }
 
   get #rootAt() { return this.#thread ? this.#conversation?.find(this.#thread)?.at : undefined; }
@@ -343,3 +357,9 @@ export class Composer {
  * @param {string} text
  */
 const withoutBlankEnds = text => (text.trim().includes('\n') ? text.trimEnd().replace(/^\s*\n/, '') : text.trim());
+
+/** @param {HTMLTextAreaElement} input */
+function fitToText(input) {
+  input.style.height = '';
+  if (input.scrollHeight > input.clientHeight) input.style.height = `${input.scrollHeight}px`;
+}

@@ -16,13 +16,14 @@ export function element(tag, attributes = {}, ...children) {
 }
 
 /**
+ * A double click acts once, even if another button has moved under the pointer. With `data-repeats`, each click counts.
  * @param {Child} label
- * @param {(button: HTMLButtonElement, click: MouseEvent) => unknown} action
+ * @param {(button: HTMLButtonElement) => unknown} action
  * @param {Record<string, string>} [attributes]
  */
 export function button(label, action, attributes = {}) {
   const node = element('button', { type: 'button', part: 'button', ...attributes }, label);
-  node.addEventListener('click', click => action(node, click));
+  node.addEventListener('click', ({ detail: clicks }) => (clicks < 2 || 'repeats' in node.dataset) && action(node));
   return node;
 }
 

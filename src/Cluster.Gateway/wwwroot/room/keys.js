@@ -1,5 +1,20 @@
 // Lists that the arrow keys navigate. For the Tab key, each is one stop.
 
+/** The controls that `allowTabbing` has taken out of the Tab key's order. @type {WeakSet<Element>} */
+const passed = new WeakSet();
+
+/**
+ * Makes the Tab key pass the controls within an entry, or stop at them again.
+ * @param {HTMLElement} entry
+ * @param {boolean} isAllowed
+ */
+export function allowTabbing(entry, isAllowed) {
+  for (const control of /** @type {NodeListOf<HTMLElement>} */ (entry.querySelectorAll('a[href], button, audio, video, [tabindex]'))) {
+    if (control.tabIndex >= 0) passed.add(control);
+    if (passed.has(control)) control.tabIndex = isAllowed ? 0 : -1;
+  }
+}
+
 /**
  * @param {HTMLElement} list
  * @param {string} selector Matches the entries.

@@ -1,6 +1,7 @@
 // The scrolling list of lines. It keeps unchanged lines, the scroll position and the keyboard focus across updates.
 
 import { element, isAttended, isTouchScreen } from './dom.js';
+import { allowTabbing } from './keys.js';
 import { Sight } from './sight.js';
 
 /** @import { Row } from './rows.js' */
@@ -181,6 +182,7 @@ export class LineList {
       const isCurrent = known && inputs.every((input, index) => input === known.inputs[index]) && refresh?.(known.node) !== false;
       const line = isCurrent ? known : { inputs, node: draw() };
       if (!isCurrent) refresh?.(line.node);
+      if (!isCurrent && line.node.dataset.seq && !line.node.ariaBusy) allowTabbing(line.node, false);
       return [key, line];
     }));
     for (const [key, line] of former) if (this.#lines.get(key) !== line) line.node.remove();
@@ -227,11 +229,13 @@ export class LineList {
     if (this.#tabStop && this.#tabStop !== tabStop) {
       this.#tabStop.tabIndex = -1;
       this.#tabStop.classList.remove('active');
+      if (!this.#tabStop.ariaBusy) allowTabbing(this.#tabStop, false);
     }
     this.#tabStop = tabStop;
     this.node.tabIndex = !tabStop && this.#lines.size > 0 ? 0 : -1; // A list without messages must be scrollable by keyboard too.
     tabStop?.setAttribute('tabindex', '0');
     tabStop?.classList.toggle('active', tabStop === active);
+    if (active) allowTabbing(active, true);
   }
 
   /** @param {KeyboardEvent} event */

@@ -1,16 +1,17 @@
 // What a text box completes: mentions and the short codes of emoji. A field for one person completes their name.
 
-import { isOpaque } from '../store/profiles.js';
+import { isOpaque, namesOf } from '../store/profiles.js';
 import { codeIn } from '../text/code.js';
 import { findEmoji, loadEmoji, withEmoji } from '../text/emoji.js';
 import { folded } from '../text/mentions.js';
+import { ranked } from '../text/ranking.js';
 import { Completion } from './completion.js';
 import { isolated, typeInto } from './dom.js';
 
 /** @import { UserProfile } from '../actor-cluster-client.js' */
 /** @import { Words } from '../text/words.js' */
 
-const MENTION = /(?<=(?:^|[^a-z\d])[@＠])[^\s@＠]{0,64}$/i;
+const MENTION = /(?<=(?:^|[^a-z\d])[@＠])(?:[^\s@＠]+ ){0,3}[^\s@＠]*$/i;
 /** Small letters only, so that Enter after ":-D" or ":DD" sends the message. */
 const SHORT_CODE = /(?<=^|\s):(?:[a-z\d_]{2}[a-z\d_+-]{0,58}|[+-]1)$/;
 const WHOLE_CODE = /(?<=^|\s):[a-z\d_+-]{1,60}:$/;
@@ -34,11 +35,13 @@ export function completeText(input, findPeople, words) {
   };
   new Completion(input, async before => {
     const [name, code] = [MENTION.exec(before.slice(-TAIL))?.[0], codeOf(before, SHORT_CODE)];
-    if (name !== undefined) {
-      return (await findPeople(name)).map((person, _, all) => ({
+    if (name !== undefined && code === undefined) {
+      const people = await findPeople(name);
+      const isWhole = (/** @type {UserProfile} */ { user, displayName }) => [user, displayName].map(folded).includes(folded(name));
+      return (name.endsWith(' ') && people.some(isWhole) ? [] : people).map((person, _, all) => ({
         content: labelOf(person, !isUnique(person, all)),
         take: () => replace(name, `${(isUnique(person, all) ? person.displayName : person.user).replace(/^@/, '')} `),
-        isTyped: person.user === name,
+        isTyped: person.user === name || (name.includes(' ') && isWhole(person)),
       }));
     }
     return code === undefined ? [] : findEmoji(await loadEmoji(words.language), code).map(({ emoji, codes }) => ({
@@ -64,7 +67,7 @@ export function completePerson(input, client, words) {
   const userOf = () => (chosen && folded(chosen.displayName) === folded(input.value.trim()) ? chosen.user : input.value.trim());
   new Completion(input, async () => {
     const text = input.value.trim().replace(/^@/, '');
-    const found = text ? (await client().searchUsers(text)).profiles : [];
+    const found = ranked(text ? (await client().searchUsers(text)).profiles : [], text, namesOf).map(({ one }) => one);
     if (found.length === 1 && folded(found[0].displayName) === folded(text)) [chosen] = found;
     return found.map((person, _, all) => ({
       content: labelOf(person, !isOpaque(person.user) || !isUnique(person, all)),

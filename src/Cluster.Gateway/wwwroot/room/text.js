@@ -13,7 +13,7 @@ import { plainText } from '../text/nodes.js';
 /** @typedef {LineContext & {at: number}} TextContext */
 
 const EXCERPT_MAX = 100;
-const TAGS = /** @type {const} */ ({ strong: 'strong', em: 'em', strike: 's', quote: 'blockquote', row: 'tr', item: 'li' });
+const TAGS = /** @type {const} */ ({ paragraph: 'p', strong: 'strong', em: 'em', strike: 's', quote: 'blockquote', row: 'tr', item: 'li' });
 
 /**
  * @param {string} text
@@ -82,7 +82,12 @@ function withLinks(text) {
  * @param {TextContext} context
  */
 function filled(parent, nodes, context) {
-  for (const node of nodes) parent.append(...[drawn(node, context)].flat());
+  for (const [index, node] of nodes.entries()) {
+    // Paragraphs are no elements, so that a note such as "(edited)" stays in the last one's line.
+    if (node.type === 'paragraph' && nodes[index - 1]?.type === 'paragraph') parent.append('\n\n');
+    if (node.type === 'paragraph') filled(parent, node.children, context);
+    else parent.append(...[drawn(node, context)].flat());
+  }
   return parent;
 }
 
@@ -117,7 +122,7 @@ function drawn(node, context) {
  */
 function listOf({ isOrdered, children }, context) {
   const items = children.filter(item => item.type === 'item');
-  const isSigned = (/** @type {typeof items[0]} */ { children: [first] }) => first?.type === 'text' && /^\p{Sc}?\d/u.test(first.text);
+  const isSigned = (/** @type {typeof items[0]} */ item) => /^(?:\p{Sc}?\d|$)/u.test(plainText(item.children.slice(0, 1)));
   const isTyped = isOrdered || items.every(isSigned) || items.some(({ marker }) => marker === '+');
   const node = element(isOrdered ? 'ol' : 'ul', { 'aria-label': context.words.t('List') });
   for (const item of items) {

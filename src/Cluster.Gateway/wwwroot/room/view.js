@@ -235,7 +235,8 @@ export class View {
     if (!conversation) return;
     const { words, hasMarkdown } = this.#options;
     const isWhole = (/** @type {Item} */ item) => (item.stream ? item.stream !== 'open' : item.kind === 'message');
-    const messages = items.filter(item => isWhole(item) && item.user !== conversation.me).slice(-ANNOUNCED_MAX);
+    const messages = items.filter(item => isWhole(item) && item.user !== conversation.me && !conversation.hides(item.user))
+      .slice(-ANNOUNCED_MAX);
     for (const { user } of messages) conversation.profiles.want(user);
     await conversation.profiles.loaded();
     if (conversation !== this.#conversation) return;

@@ -1,6 +1,7 @@
 // One window onto a room: its timeline, threads and pins, as confirmed and with the user's waiting commands on top.
 // One view at a time shows it. Afterwards the store keeps it current for a while, so that returning needs no query.
 
+import { withoutBlocked } from './blocks.js';
 import { draftKeyOf } from './drafts.js';
 import { Excerpt } from './excerpt.js';
 import { failureOf } from './failures.js';
@@ -51,6 +52,8 @@ export class Conversation {
   #threads = new Map();
   /** A message keeps its identity while the same commands wait for it. @type {WeakMap<Item, {commands: Command[], result: Item}>} */
   #overlaid = new WeakMap();
+  /** An item keeps its identity until a block changes, which restarts the conversation. @type {WeakMap<Item, Item | null>} */
+  #unblocked = new WeakMap();
 
   /**
    * @param {import('./connection.js').Connection} connection
@@ -72,7 +75,7 @@ export class Conversation {
     const pages = kind === 'direct' ? DIRECT_PAGES : this.isChatRoom ? ROOM_PAGES : CONFERENCE_PAGES;
     this.pager = new Pager(client, room, { ...pages, hides: user => this.hides(user), attempt: query => this.attempt(query), changed });
     this.pager.restart(membership.cursor, false);
-    this.receipts = new Receipts(client, room, changed);
+    this.receipts = new Receipts(client, room, changed, user => connection.list.conceals(user));
     this.typing = new Typing(() => client.typing(room), changed);
     this.mentionable = this.isChatRoom ? new Mentionable(client, room, profiles) : null;
     /** @type {Threads} */
@@ -112,10 +115,13 @@ export class Conversation {
   /** @param {string} user */
   hides(user) { return this.connection.list.hides(this.room, user); }
 
-  /** @param {Item[]} confirmed Returns them with the user's waiting commands, and without the messages that a block hides. */
+  /** @param {Item[]} confirmed Returns them with the user's waiting commands, and without what a block hides. */
   shown(confirmed) {
-    const visible = confirmed.filter(item => item.kind !== 'message' || !this.hides(item.user));
-    const items = visible.length === confirmed.length ? confirmed : visible;
+    const visible = confirmed.map(item => {
+      if (!this.#unblocked.has(item)) this.#unblocked.set(item, withoutBlocked(item, user => this.hides(user)));
+      return this.#unblocked.get(item);
+    });
+    const items = visible.every((item, index) => item === confirmed[index]) ? confirmed : visible.flatMap(item => item ?? []);
     const all = this.#commands;
     const targets = new Set(all.filter(({ kind }) => kind !== 'read').map(({ fields }) => fields.seq));
     return targets.size === 0 ? items : items.map(item => {
@@ -173,6 +179,7 @@ export class Conversation {
    * @param {boolean} bringsHistory
    */
   restart(after, bringsHistory) {
+    this.#unblocked = new WeakMap();
     this.pager.restart(after, bringsHistory);
     for (const part of [this.pins, this.typing, this.replies, this.answers]) part.clear();
     this.#cancelWait?.();

@@ -1,7 +1,8 @@
 // Finds the users whom a message can mention: the members of its room, and in a large room any user.
 
-import { bestMatches, mentionsIn } from '../text/mentions.js';
-import { isOpaque } from './profiles.js';
+import { mentionsIn } from '../text/mentions.js';
+import { ranked } from '../text/ranking.js';
+import { namesOf } from './profiles.js';
 
 /** @import { ClusterClient, UserProfile } from '../actor-cluster-client.js' */
 
@@ -38,8 +39,12 @@ export class Mentionable {
     const others = isComplete ? [] : [...this.#profiles.all, ...(text && isOnline ? (await this.#client.searchUsers(text)).profiles : [])];
     const people = new Map([...this.#members, ...others].map(person => [person.user, person]));
     people.delete(this.#client.user ?? '');
-    return bestMatches([...people.values()], text, ({ user, displayName }) => (isOpaque(user) ? [displayName] : [displayName, user]));
+    const byName = [...people.values()].sort((one, other) => one.displayName.localeCompare(other.displayName));
+    return ranked(byName, text, namesOf).filter(({ rank }) => rank < Infinity).map(({ one }) => one);
   }
+
+  /** @param {string} text Returns the members whom it mentions, as far as `find` has read them. */
+  membersIn(text) { return [...new Set(mentionsIn(text, () => this.#members).flatMap(({ users }) => users))]; }
 
   /** @param {string} text Returns the users whom it names, but cannot reach, because they are not members. */
   async outsidersIn(text) {

@@ -59,6 +59,7 @@ export class Profiles {
     if (isOpaque(user) && !this.#cache.has(user)) return '…';
     if (isOpaque(user) && this.#cache.get(user)?.isUnknown) return t('Deleted account');
     const { displayName, ambiguous, locked } = this.cached(user);
+    if (isOpaque(displayName || user)) return t('User {id}', { id: user.slice(0, 6) });
     const plain = displayName || user;
     const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${user})` : plain;
     return locked ? t('{name} (locked)', { name }) : name;
@@ -176,3 +177,6 @@ function ambiguousIn(profiles) {
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return new Set(profiles.filter((_, index) => counts.get(names[index]) !== 1).map(({ user }) => user));
 }
+
+/** @param {UserProfile} person Nobody searches for an opaque id. */
+export const namesOf = ({ user, displayName }) => ({ label: displayName, alias: isOpaque(user) ? '' : user });

@@ -18,13 +18,16 @@ export class Receipts {
   #client;
   #room;
   #changed;
+  #isHidden;
 
   /**
    * @param {ClusterClient} client
    * @param {string} room
    * @param {() => void} changed
+   * @param {(user: string) => boolean} isHidden
    */
-  constructor(client, room, changed) {
+  constructor(client, room, changed, isHidden) {
+    this.#isHidden = isHidden;
     this.#client = client;
     this.#room = room;
     this.#changed = changed;
@@ -70,6 +73,7 @@ export class Receipts {
     /** @type {Map<number, string[]>} */
     const readers = new Map();
     for (const [reader, read] of this.#positions) {
+      if (this.#isHidden(reader)) continue;
       if (!timeline?.covers(read)) continue; // Their last message, or their join, may lie outside it.
       const last = timeline.items.findLast(item => (beginsAtJoin && item.kind === 'joined' && item.user === reader)
         || (item.kind === 'message' && item.user === this.#client.user && !item.deleted && lastSeqOf(item) <= read));

@@ -85,14 +85,18 @@ export class RoomList {
     return kind ? !fields?.off : this.#blocked.has(user);
   }
 
+  /** The users whom this user has blocked. */
+  get blocked() { return [...this.#blocked].filter(user => this.isBlocked(user)); }
+
+  /** @param {string} user Whether a block hides them everywhere but within their own direct conversation. */
+  conceals(user) { return this.#blocked.has(user) && offersOf(this.#connection.client).blocksHide === true; }
+
   /**
    * Whether a block hides what a user writes in a room. The server counts by the same rule.
    * @param {string} key
    * @param {string} user
    */
-  hides(key, user) {
-    return this.#blocked.has(user) && offersOf(this.#connection.client).blocksHide && ['room', 'private'].includes(addressOf(key).kind);
-  }
+  hides(key, user) { return this.conceals(user) && ['room', 'private'].includes(addressOf(key).kind); }
 
   /** @param {Item} item */
   mentionsMe = ({ user, text, at }) => {

@@ -173,7 +173,7 @@ export class Streams {
     const { list, store, conversations, client } = this.#connection;
     const shown = conversations.all.filter(conversation => conversation.isChatRoom).map(conversation => conversation.membership);
     const members = store.list ? [...list.all.values()].filter(room => room.isMember) : [];
-    if (members.length + shown.length > STREAMS_MAX) members.sort((one, other) => +other.isStreamed - +one.isStreamed || other.at - one.at);
+    if (members.length + shown.length > STREAMS_MAX) members.sort((one, other) => other.at - one.at || +other.isStreamed - +one.isStreamed);
     const needed = new Set([...shown, ...[...this.kept].flatMap(keys => [...keys]).flatMap(key => list.all.get(key) ?? [])]);
     const wanted = new Set([...new Set([...needed, ...members])].filter(room => !room.ending && !room.isAbsent).slice(0, STREAMS_MAX));
     const joining = new Set(firstInLine(store.queue.waiting).filter(opensRoom).map(entry => entry.room));

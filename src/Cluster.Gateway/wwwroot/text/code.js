@@ -1,20 +1,32 @@
 // Finds the code in a message: fenced blocks, and spans between backticks.
 
-import { append } from './nodes.js';
-
-/** @import { MessageNode } from './nodes.js' */
 /** @typedef {{from: number, to: number, marks: string, isFence: boolean, isClosed: boolean}} CodeRange */
 
-/** Any other first line of a block is code. */
-const LANGUAGES = new Set(`bash c c# c++ cmd console cpp cs csharp css csv dart diff dockerfile elixir f# fsharp go graphql
-  haskell hcl hocon html http ini java javascript js json jsonc jsx kotlin kt log lua makefile markdown md perl php plaintext
-  powershell proto ps1 py python r razor rb ruby rs rust scala scss sh shell sql swift text toml ts tsx txt typescript vb xml
-  yaml yml zsh`.split(/\s+/));
+const BACKTICK_IN_LINE = /[^`\n]*`/y;
+const LAST_MARKS = /[`~]+(?![`~])[ \r]*(?![^\n])/y;
+/** What may precede a fence in its line: the marks of quotations and items. */
+const CONTAINERS = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)]) )*$/;
 
-export const QUOTE_NEXT = /^>(?: |$)/;
-
-/** A line of a program, which has no emphasis and keeps its backticks. An item of a nested list is indented too. */
-export const STATEMENT = /^(?:(?: {4}|\t)(?![ \t]{0,20}(?:[-*+]|\d{1,9}[.)]) )|\$ )|[;{}]\r?$/;
+/**
+ * Gives the fences of each block lines of their own, as CommonMark requires. In a chat, people put them beside their text.
+ * @param {string} text
+ */
+export function withWholeFences(text) {
+  let whole = '';
+  let end = 0;
+  for (const { from, to, marks, isClosed } of codeIn(text)) {
+    if (!isClosed || !marks.startsWith('```') || !text.slice(from, to).includes('\n')) continue;
+    let closing = to;
+    while (text[closing - 1] === '`' || text[closing - 1] === '~') closing--;
+    const [before, inside] = [from, closing].map(index => text.slice(text.lastIndexOf('\n', index) + 1, index));
+    const isOpened = CONTAINERS.test(before);
+    whole += text.slice(end, from) + (isOpened ? '' : '\n') + text.slice(from, closing);
+    if (!/^[ \t>]*$/.test(inside)) whole += `\n${isOpened ? before.replace(/[^>\t]/g, ' ') : ''}`;
+    whole += text.slice(closing, to) + (matchesAt(LAST_MARKS, text, closing) ? '' : '\n');
+    end = to;
+  }
+  return whole + text.slice(end);
+}
 
 /**
  * Where the code is, with its markers. The server's MentionParser has the same rule, since code mentions nobody.
@@ -26,9 +38,10 @@ export function* codeIn(text) {
   let to = 0;
   for (const [number, { marks, index: from, twin }] of runs.entries()) {
     if (from < to) continue;
-    if (marks.length >= 3 && startsLine(text, from)) {
+    if (marks.length >= 3 && startsLine(text, from) && (marks[0] === '~' || !matchesAt(BACKTICK_IN_LINE, text, from + marks.length))) {
+      const closes = (/** @type {typeof runs[0]} */ run) => run.marks.startsWith(marks) && matchesAt(LAST_MARKS, text, run.index);
       let last = number + 1;
-      while (last < runs.length && !runs[last].marks.startsWith(marks)) last++;
+      while (last < runs.length && !closes(runs[last])) last++;
       const isClosed = last < runs.length;
       to = isClosed ? runs[last].index : text.length;
       while (text[to] === '`' || text[to] === '~') to++;
@@ -66,59 +79,12 @@ function startsLine(text, index) {
   return start === 0 || text[start - 1] === '\n';
 }
 
-/** @param {string} text */
-export function splitAtCode(text) {
-  /** @type {MessageNode[]} */
-  const nodes = [];
-  let end = 0;
-  let line = { end: -1, isStatement: false };
-  for (const range of codeIn(text)) {
-    if (range.from > line.end) line = lineAt(text, range.from);
-    append(nodes, { type: 'text', text: text.slice(end, range.from) });
-    append(nodes, codeOf(text, range, line.isStatement));
-    end = range.to;
-  }
-  append(nodes, { type: 'text', text: text.slice(end) });
-  return nodes;
-}
-
 /**
+ * @param {RegExp} pattern
  * @param {string} text
  * @param {number} index
  */
-function lineAt(text, index) {
-  const lineBreak = text.indexOf('\n', index);
-  const end = lineBreak < 0 ? text.length : lineBreak;
-  return { end, isStatement: STATEMENT.test(text.slice(text.lastIndexOf('\n', index) + 1, end)) };
-}
-
-/**
- * @param {string} text
- * @param {CodeRange} range
- * @param {boolean} isInStatement Backticks belong to a line of shell, SQL or JavaScript.
- * @returns {MessageNode}
- */
-function codeOf(text, { from, to, marks, isFence, isClosed }, isInStatement) {
-  const typed = text.slice(from, to);
-  const before = text.slice(Math.max(0, from - 3), from);
-  const content = typed.slice(marks.length, isClosed ? -marks.length : undefined);
-  if (content.trim() === '') return { type: 'text', text: typed };
-  if (!isFence && (marks.length < 3 || !content.includes('\n'))) {
-    // Inside a word or a number, a backtick stands for an apostrophe.
-    const isApostrophe = /[\p{sc=Latin}\d]$/u.test(before) || (/\d$/.test(content) && /\d/.test(text.charAt(to)));
-    return { type: 'code', text: isApostrophe || isInStatement ? typed : content };
-  }
-
-  const [first, ...others] = content.split('\n');
-  const isQuoted = /(?:^|\n)> $/.test(before) && others.every(line => QUOTE_NEXT.test(line));
-  const lines = isQuoted ? others.map(line => line.replace(QUOTE_NEXT, '')) : others;
-  const name = first.trim().toLowerCase();
-  const language = LANGUAGES.has(name) && lines.some(line => line.trim() !== '') ? name : '';
-  const hasHead = name === '' || language !== '';
-  const hasFoot = isClosed && lines.at(-1)?.trim() === '';
-
-  // Tildes also underline and decorate, so they are markers only as equal lines of their own.
-  const isDecoration = marks[0] === '~' && !(hasHead && hasFoot);
-  if (isDecoration || (isClosed && !typed.endsWith(marks))) return { type: 'block', text: typed, language: '' };
-  return { type: 'block', text: [...(hasHead ? [] : [first]), ...(hasFoot ? lines.slice(0, -1) : lines)].join('\n'), language };
+function matchesAt(pattern, text, index) {
+  pattern.lastIndex = index;
+  return pattern.test(text);
 }

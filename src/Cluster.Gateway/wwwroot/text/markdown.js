@@ -1,145 +1,133 @@
-// Parses the formatting of a chat message, in linear time. A CommonMark parser would change what people type: it renumbers
-// "3. May" and "17. May", drops the sign of "+ 200 EUR", and takes the stars of 2*3*4 for emphasis.
+// Turns a message's Markdown into nodes, which hold only text. Nothing here makes HTML.
 
-import { QUOTE_NEXT, splitAtCode } from './code.js';
-import { parseLine } from './inline.js';
-import { append, isBlank, startOf, without } from './nodes.js';
-import { tableAt } from './table.js';
+import { withWholeFences } from './code.js';
+import { DEPTH_MAX, parser } from './dialect.js';
+import { append, plainText } from './nodes.js';
 
-/** @import { Line, MessageNode } from './nodes.js' */
-/** @typedef {{depth: number, isQuoted: boolean, isGrowing: boolean}} Within */
-/** @typedef {{node: MessageNode, end: number} | null} Block `end` is the first line after it. */
+/** @import { Token } from 'markdown-it' */
+/** @import { MessageNode } from './nodes.js' */
 
-/** Each level reads its lines once more. */
-const DEPTH_MAX = 6;
-/** Before a number, the sign means "greater than". */
-const QUOTE_START = /^> (?! *[-+−±~.,=\p{Sc}]* ?\p{N})/u;
-/** After a single hash, a small letter or a sign rather begins a comment. */
-const HEADING = /^(?:#{2,6} +|# +(?=[\p{Lu}\p{Lo}\p{Extended_Pictographic}*]|\d+\. ))/u;
-const RULE = /^(?:-{3,80}|\*{3,80}|_{3,80}|\* \* \*)\r?$/;
-/** All empty lines are this one, so that thousands of them keep no garbage collector busy. @type {Line} */
-const EMPTY = [];
-const ITEM = /^[ \t]{0,24}([-*+•]|\d{1,3}[.)]) {1,4}(?! )/;
+/** @type {Record<string, 'paragraph' | 'quote' | 'strong' | 'em' | 'strike' | 'table'>} */
+const CONTAINERS = { p: 'paragraph', blockquote: 'quote', strong: 'strong', em: 'em', s: 'strike', table: 'table' };
+/** @type {Record<string, string>} */
+const ALIGNMENTS = { 'text-align:center': 'center', 'text-align:right': 'end' };
+/** A label that looks like an address could pass for the link's target. */
+const ADDRESS = /:\/\/|[\p{L}\p{N}]\.\p{L}{2}/u;
+const VISIBLE = /[\p{L}\p{N}\p{S}]/u;
 
 /**
+ * A text stays as typed if the parser would leave nothing of it, or drop its deepest parts.
  * @param {string} text
  * @param {boolean} isGrowing Whether the message is still being streamed.
+ * @returns {MessageNode[]}
  */
-export const parseMessage = (text, isGrowing = false) => blocksOf(linesOf(splitAtCode(text)), { depth: 0, isQuoted: false, isGrowing });
+export function parseMessage(text, isGrowing = false) {
+  const tokens = parser.parse(withWholeFences(isGrowing ? anticipated(text) : text), {})
+    .flatMap(token => (token.type === 'inline' ? token.children ?? [] : [token]));
+  const nodes = treeOf(tokens);
+  return nodes && (isGrowing || /\S/.test(plainText(nodes))) ? nodes : [{ type: 'text', text }];
+}
 
-/** @param {MessageNode[]} nodes */
-function linesOf(nodes) {
-  /** @type {Line[]} */
-  const lines = [[]];
-  for (const node of nodes) {
-    const texts = node.type === 'text' ? node.text.split('\n') : [];
-    if (lines.at(-1) === EMPTY) lines[lines.length - 1] = [];
-    append(lines[lines.length - 1], node.type === 'text' ? { type: 'text', text: texts[0] } : node);
-    for (let at = 1; at < texts.length; at++) lines.push(texts[at] ? [{ type: 'text', text: texts[at] }] : EMPTY);
+/**
+ * Keeps the unfinished end of a streamed text from changing the lines above it. A table's heads get their row of dashes
+ * in advance, and a first dash does not make a heading of the line before it.
+ * @param {string} text
+ */
+function anticipated(text) {
+  const lines = text.split('\n');
+  if (/^ *[-=]* *$/.test(lines[lines.length - 1])) lines.pop();
+  const heads = lines.length - (/^ *\|[-|: ]*$/.test(lines.at(-1) ?? '') && lines.at(-2)?.includes('|') ? 2 : 1);
+  if (!/^ *\|/.test(lines[heads] ?? '') || lines[heads - 1]?.includes('|')) return lines.join('\n');
+  const cells = lines[heads].trim().replace(/^\||(?<!\\)\|$/g, '').split(/(?<!\\)\|/);
+  const indent = lines[heads].slice(0, lines[heads].indexOf('|'));
+  return [...lines.slice(0, heads), `${indent}|${cells.join(' |')} |`, `${indent}|${'-|'.repeat(cells.length)}`].join('\n');
+}
+
+/**
+ * Returns null if the tokens are nested too deeply.
+ * @param {Token[]} tokens
+ */
+function treeOf(tokens) {
+  /** @type {MessageNode[][]} */
+  const levels = [[]];
+  /** @type {Token[]} */
+  const openers = [];
+  for (const token of tokens) {
+    if (token.nesting > 0) {
+      if (openers.push(token) >= DEPTH_MAX) return null;
+      levels.push([]);
+    } else {
+      const nodes = token.nesting < 0 ? containerOf(/** @type {Token} */ (openers.pop()), levels.pop() ?? []) : leafOf(token);
+      for (const node of nodes) append(levels[levels.length - 1], node);
+    }
   }
-  return lines;
+  return levels[0];
 }
 
 /**
- * @param {Line[]} lines
- * @param {Within} within
+ * @param {Token} token
+ * @param {MessageNode[]} children
+ * @returns {MessageNode[]}
  */
-function blocksOf(lines, within) {
-  /** @type {MessageNode[]} */
-  const nodes = [];
-  let needsBreak = false;
-  for (let at = 0; at < lines.length;) {
-    const quote = within.isQuoted ? null : quoteAt(lines, at, within);
-    const spaced = quote ? null : headingAt(lines, at) ?? listAt(lines, at, within) ?? tableAt(lines, at, within.isGrowing);
-    const last = nodes.at(-1);
-    // These blocks have margins, which take the place of a blank line.
-    if (needsBreak && !(spaced && last?.type === 'text' && last.text.endsWith('\n'))) append(nodes, { type: 'text', text: '\n' });
-    const block = quote ?? spaced;
-    const parsed = block ? [block.node] : parseLine(lines[at]);
-    for (const node of parsed) append(nodes, node);
-    needsBreak = !block && parsed.at(-1)?.type !== 'block';
-    at = block ? block.end + Number(spaced !== null && isBlank(lines[block.end])) : at + 1;
+function containerOf(token, children) {
+  const { tag } = token;
+  switch (tag) {
+    case 'a': {
+      const href = `${token.attrGet('href')}`;
+      return token.markup === 'autolink' ? [{ type: 'link', href, text: plainText(children) }] : linkOf(href, plainText(children));
+    }
+    case 'ul': case 'ol': return [{ type: 'list', isOrdered: tag === 'ol', children }];
+    case 'li': return [{ type: 'item', marker: token.info + token.markup, children }];
+    case 'thead': case 'tbody': return children;
+    case 'tr': {
+      // The parser fills short rows, so that a small text could make a huge table.
+      const last = children.findLastIndex(cell => cell.type === 'cell' && (cell.isHead || cell.children.length > 0));
+      return [{ type: 'row', children: children.slice(0, last + 1) }];
+    }
+    case 'th': case 'td': {
+      const align = ALIGNMENTS[token.attrGet('style') ?? ''] ?? '';
+      return [{ type: 'cell', isHead: tag === 'th', align, children: children.map(withBreaks) }];
+    }
+    default: return [tag in CONTAINERS ? { type: CONTAINERS[tag], children } : { type: 'heading', level: Number(tag[1]), children }];
   }
-  return nodes;
 }
 
 /**
- * @param {Line[]} lines
- * @param {number} at
- * @returns {Block}
+ * @param {Token} token
+ * @returns {MessageNode[]}
  */
-function headingAt(lines, at) {
-  const start = startOf(lines[at]);
-  if (lines[at].length === 1 && RULE.test(start)) return { node: { type: 'rule', text: start }, end: at + 1 };
-  const [marks] = HEADING.exec(start) ?? [''];
-  const content = without(lines[at], marks.length);
-  if (!marks || isBlank(content)) return null;
-  return { node: { type: 'heading', level: marks.trim().length, children: parseLine(content) }, end: at + 1 };
-}
-
-/**
- * @param {Line[]} lines
- * @param {number} at
- * @param {Within} within
- * @returns {Block}
- */
-function quoteAt(lines, at, within) {
-  if (!QUOTE_START.test(startOf(lines[at]).slice(0, 20)) || isBlank(without(lines[at], 2))) return null;
-  let end = at + 1;
-  while (QUOTE_NEXT.test(startOf(lines[end]))) end++;
-  const children = blocksOf(lines.slice(at, end).map(line => without(line, 2)), { ...within, isQuoted: true });
-  return { node: { type: 'quote', children }, end };
-}
-
-/**
- * @param {Line[]} lines
- * @param {number} at
- * @param {Within} within
- * @returns {Block}
- */
-function listAt(lines, at, within) {
-  const first = itemOf(lines[at]);
-  const indent = indentOf(lines[at]);
-  if (!first || within.depth >= DEPTH_MAX || (within.depth === 0 && indent >= 4)) return null;
-  const isNested = (/** @type {Line | undefined} */ line) => indentOf(line) > indent + 1 && !isBlank(line);
-  const isSibling = (/** @type {Line | undefined} */ line) => !isNested(line) && itemOf(line)?.isOrdered === first.isOrdered;
-  /** @type {MessageNode[]} */
-  const children = [];
-  let end = at;
-  while (isSibling(lines[end])) {
-    const { marker, length } = itemOf(lines[end]) ?? first;
-    const own = [without(lines[end++], length)];
-    while (isNested(lines[end]) || (isBlank(lines[end]) && isNested(lines[end + 1]))) own.push(dedented(lines[end++], length));
-    children.push({ type: 'item', marker, children: blocksOf(own, { ...within, depth: within.depth + 1 }) });
-    if (isBlank(lines[end]) && isSibling(lines[end + 1])) end++;
+function leafOf(token) {
+  const { content, info } = token;
+  switch (token.type) {
+    case 'softbreak': case 'hardbreak': return [{ type: 'text', text: '\n' }];
+    case 'hr': return [{ type: 'rule', text: token.markup }];
+    case 'code_inline': return [{ type: 'code', text: content }];
+    case 'bare_link': return [{ type: 'link', href: content, text: content }];
+    case 'image': return linkOf(`${token.attrGet('src')}`, content);
+    case 'fence': case 'code_block': {
+      // People begin their code right after the backticks.
+      const isCode = /\S\s+\S/.test(info);
+      return [{ type: 'block', text: `${isCode ? `${info}\n` : ''}${content}`.replace(/\n$/, ''), language: isCode ? '' : info.trim() }];
+    }
+    default: return [{ type: 'text', text: content }];
   }
-  return { node: { type: 'list', isOrdered: first.isOrdered, children }, end };
 }
-
-/** @param {Line | undefined} line */
-function itemOf(line) {
-  const { 0: start = '', 1: marker } = ITEM.exec(startOf(line)) ?? [];
-  return line && marker && !isBlank(without(line, start.length)) ? { marker, length: start.length, isOrdered: /\d/.test(marker) } : null;
-}
-
-/** @param {Line | undefined} line */
-const spacesOf = line => /^[ \t]{0,40}/.exec(startOf(line))?.[0] ?? '';
-/** @param {Line | undefined} line */
-const indentOf = line => spacesOf(line).replaceAll('\t', '    ').length;
 
 /**
- * A block of code in an item is indented as a whole.
- * @param {Line} line
- * @param {number} most
- * @returns {Line}
+ * @param {string} href Empty if the link has no target.
+ * @param {string} label
+ * @returns {MessageNode[]}
  */
-function dedented(line, most) {
-  const spaces = spacesOf(line);
-  const [, code] = line;
-  if (code?.type !== 'block' || startOf(line) !== spaces) {
-    const text = ' '.repeat(Math.max(0, indentOf(line) - most)) + startOf(line).slice(spaces.length);
-    return spaces ? [{ type: 'text', text }, ...line.slice(1)] : line;
-  }
-  const text = code.text.split('\n').map(part => (part.startsWith(spaces) ? part.slice(spaces.length) : part)).join('\n');
-  return [{ ...code, text }, ...line.slice(2)];
+function linkOf(href, label) {
+  if (!parser.validateLink(href)) return [{ type: 'text', text: `[${label}]()` }];
+  if (label === '' || label === href) return [{ type: 'link', href, text: href }];
+  if (VISIBLE.test(label) && !ADDRESS.test(label)) return [{ type: 'link', href, text: label }];
+  return [{ type: 'text', text: `${label} (` }, { type: 'link', href, text: href }, { type: 'text', text: ')' }];
 }
+
+/**
+ * A cell has no other way to break a line.
+ * @param {MessageNode} node
+ * @returns {MessageNode}
+ */
+const withBreaks = node => (node.type === 'text' ? { ...node, text: node.text.replace(/<br ?\/?>/g, '\n') } : node);

@@ -6,7 +6,7 @@ import { codeIn } from './code.js';
 
 const SIGNS_MAX = 100;
 /** Scripts that put no space after a name. */
-const UNSPACED = /[\u0e00-\u109f\u1780-\u17ff\u3000-\u9fff\uac00-\ud7ff\uf900-\ufaff\uff66-\uff9f\u{20000}-\u{3ffff}]/u;
+export const UNSPACED = /[\u0e00-\u109f\u1780-\u17ff\u3000-\u9fff\uac00-\ud7ff\uf900-\ufaff\uff66-\uff9f\u{20000}-\u{3ffff}]/u;
 const KATAKANA = /[\u30a1-\u30fa\u30fc]/;
 /** Before a letter or digit, these continue a name, a mail address or a package's name. */
 const JOINERS = '-./@\u2010\u2011\u200c\u200d';
@@ -37,28 +37,6 @@ export function mentionsIn(text, people) {
     to = from + 1 + length;
     return [{ users: [...usersOf(length) ?? []], from, to }];
   });
-}
-
-/**
- * Returns the people whose names match what was typed: the exact name first, then the start of the name, then the start of a word.
- * @param {UserProfile[]} people
- * @param {string} typed
- * @param {(person: UserProfile) => string[]} namesOfPerson
- */
-export function bestMatches(people, typed, namesOfPerson) {
-  const wanted = folded(typed);
-  /** @param {string} name */
-  const rankOf = name => [
-    name === wanted,
-    name.startsWith(wanted),
-    [...name.matchAll(/(?<![\p{L}\p{N}])[\p{L}\p{N}]/gu)].some(({ index }) => name.startsWith(wanted, index)),
-    UNSPACED.test(typed) && name.includes(wanted),
-  ].indexOf(true);
-  return people
-    .map(person => ({ person, rank: Math.min(...namesOfPerson(person).map(folded).map(rankOf).filter(rank => rank >= 0)) }))
-    .filter(({ rank }) => rank < Infinity)
-    .sort((one, other) => one.rank - other.rank || one.person.displayName.localeCompare(other.person.displayName))
-    .map(({ person }) => person);
 }
 
 /**

@@ -11,6 +11,13 @@ namespace Server;
 public sealed class AccountValidator(Accounts accounts, IdentityErrorDescriber errors)
     : UserValidator<IdentityUser>(errors)
 {
+    private static readonly string[] s_reserved =
+    [
+        Assistant.Profile.DisplayName,
+        Lobby.Owner.DisplayName,
+        "Deleted account",
+    ];
+
     public override async Task<IdentityResult> ValidateAsync(UserManager<IdentityUser> manager, IdentityUser user)
     {
         var entry = accounts.Entry(user);
@@ -22,7 +29,7 @@ public sealed class AccountValidator(Accounts accounts, IdentityErrorDescriber e
         var isName = name.Length <= 50 && name.EnumerateRunes().Any(Rune.IsLetter) && !name.Contains('@');
         if (!isName || user.UserName!.Length > 100 || Guid.TryParse(name, out _))
             return IdentityResult.Failed(Describer.InvalidUserName(name));
-        if (new[] { Assistant.Profile, Lobby.Owner }.Any(bot => name == manager.NormalizeName(bot.DisplayName)))
+        if (s_reserved.Any(reserved => name == manager.NormalizeName(reserved)))
             return IdentityResult.Failed(Describer.DuplicateUserName(user.UserName));
         return user.Email is { Length: <= 254 } && user.Email.All(character => character is > ' ' and <= '~')
             ? await base.ValidateAsync(manager, user)

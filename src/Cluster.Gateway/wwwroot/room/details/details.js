@@ -8,6 +8,7 @@ import { button, element, isComposing, setText } from '../dom.js';
 import { iconButton } from '../icons.js';
 import { NotifyChoice } from '../inbox/notify-choice.js';
 import { completePerson } from '../suggestions.js';
+import { showUndoList } from '../undo-list.js';
 import { Members } from './members.js';
 
 /** @import { Item } from '../../actor-cluster-client.js' */
@@ -19,6 +20,7 @@ import { Members } from './members.js';
  * @property {(room: string) => void} left The user leaves, hides or deletes the room.
  */
 
+const BANS_PAGE = 500;
 const OF_MEMBERS = ['joined', 'left', 'digest', 'did', 'erased'];
 
 export class Details {
@@ -45,15 +47,15 @@ export class Details {
     const { room, acts } = conversation;
     const whom = element('input', { id: 'whom', required: '', maxlength: '200', autocomplete: 'off', placeholder: t('Name') });
     const labelled = (/** @type {string} */ text, /** @type {HTMLElement} */ field) => [element('label', { for: field.id }, text), field];
-    const forgive = element('button', { value: 'forgive', class: 'plain' }, t('Lift a ban'));
+    const bans = button(t('Banned people'), node => conversation.attempt(this.#showBans(node)), { id: 'bans', class: 'plain' });
     this.#listener = listener;
     this.#members = new Members(listener.talk);
     this.#choice = new NotifyChoice(words, (_, change) => act(() => acts.notify(change)));
     this.#title = element('span', { id: 'details-title', tabindex: '-1' }, t('About this room'));
     const parts = this.#parts = {
-      forgive,
+      bans,
       invite: element('form', { id: 'invite' }, ...labelled(t('Invite somebody'), whom),
-        element('button', { value: 'invite', class: 'primary' }, t('Invite')), forgive),
+        element('button', { value: 'invite', class: 'primary' }, t('Invite')), bans),
       naming: element('form', { id: 'naming' }, ...labelled(t('Title'), this.#fields.title), ...labelled(t('Topic'), this.#fields.topic),
         element('button', { class: 'plain' }, t('Change'))),
       block: button('', () => act(() => acts.block(!this.#isBlocked)), { id: 'block', class: 'plain danger' }),
@@ -72,9 +74,8 @@ export class Details {
     });
     this.node.addEventListener('submit', event => {
       event.preventDefault();
-      const change = event.submitter?.getAttribute('value') ?? 'invite';
       if (event.target === parts.naming) this.#rename();
-      else if (act(() => acts.do(change, { whom: this.#context.conversation.profiles.userNamed(this.#whom()) }))) whom.value = '';
+      else if (act(() => acts.do('invite', { whom: conversation.profiles.userNamed(this.#whom()) }))) whom.value = '';
     });
     this.#members.show(conversation);
   }
@@ -96,7 +97,7 @@ export class Details {
   /** @param {ViewContext} context */
   draw(context) {
     const { conversation: { client, kind, room, me, mayModerate, membership }, words: { t } } = context;
-    const { invite, forgive, naming, block, leave, remove } = this.#parts;
+    const { invite, bans, naming, block, leave, remove } = this.#parts;
     const entry = this.#entry;
     const role = membership.isAdmin ? 'owner' : entry.role || 'member';
     const isDirect = kind === 'direct';
@@ -110,7 +111,7 @@ export class Details {
     }
     this.#members.node.hidden = isDirect;
     invite.hidden = isDirect || role === 'guest';
-    forgive.hidden = naming.hidden = !mayModerate;
+    bans.hidden = naming.hidden = !mayModerate;
     block.hidden = !isDirect || addressOf(room).name === me;
     remove.hidden = isDirect || role !== 'owner' || !offersOf(client).deletesRooms;
     setText(block, this.#isBlocked ? t('Unblock') : t('Block'));
@@ -132,6 +133,21 @@ export class Details {
     for (const [name, { value, defaultValue }] of Object.entries(this.#fields)) {
       if (value.trim() !== defaultValue) act(() => conversation.acts.do(name, { text: value.trim() }));
     }
+  }
+
+  /** @param {HTMLElement} opener */
+  async #showBans(opener) {
+    const { conversation: { client, room, acts, profiles }, words, act } = this.#context;
+    const { t } = words;
+    /** @type {string[]} */
+    const users = [];
+    for (let count = BANS_PAGE; count === BANS_PAGE;) {
+      const { members } = await client.members(room, { banned: true, behind: users.at(-1), limit: BANS_PAGE });
+      users.push(...members.map(({ user }) => user));
+      count = members.length;
+    }
+    const undo = (/** @type {string} */ whom) => act(() => acts.do('forgive', { whom }));
+    await showUndoList(opener, profiles, words, { title: t('Banned people'), label: t('Lift a ban'), users, undo });
   }
 
   /** @param {HTMLElement} opener */

@@ -55,7 +55,7 @@ function showViewer(opener, pictures, at, context) {
   const zoom = button('', () => { zoom.ariaPressed = `${zoom.ariaPressed !== 'true'}`; }, { class: 'zoom', 'aria-label': t('Zoom') });
   const save = button('', () => download(pictures[at], context), { class: 'plain' });
   const stepper = (/** @type {string} */ label, /** @type {number} */ by) =>
-    pictures.length > 1 && button(label, () => step(by), { class: 'plain' });
+    pictures.length > 1 && button(label, () => step(by), { class: 'plain', 'data-repeats': '' });
   const tools = element('div', { class: 'steps' }, stepper(t('Previous'), -1), save, stepper(t('Next'), 1));
   const dialog = showDialog(opener, '', context.words, element('div', { class: 'viewer' }, zoom, tools));
   function step(by = 0) {

@@ -54,6 +54,7 @@ function previewOf({ user, text, files, deleted, stream, at }, { store, words, h
   const { t, formats } = words;
   const time = (new Date(at).toDateString() === new Date().toDateString() ? formats.time : formats.date).format(at);
   if (deleted) return { time }; // The next list brings the message before it.
+  if (store.connection.list.conceals(user)) return { time };
   /** @type {Record<string, string>} */
   const unfinished = { open: t('(writing…)'), stopped: t('(stopped)'), interrupted: t('(interrupted)') };
   const content = unformatted(text, hasMarkdown) || files[0]?.name || unfinished[stream ?? ''] || t('Message');

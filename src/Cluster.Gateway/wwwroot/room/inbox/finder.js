@@ -1,8 +1,9 @@
 // The field that finds a room or a person by a part of the name. It lists existing rooms before it offers to create one.
 
 import { directRoom } from '../../actor-cluster-client.js';
-import { isOpaque } from '../../store/profiles.js';
+import { isOpaque, namesOf } from '../../store/profiles.js';
 import { folded } from '../../text/mentions.js';
+import { meantIn, ranked } from '../../text/ranking.js';
 import { button, element, isComposing, isolated } from '../dom.js';
 import { Emblem, icon, iconButton } from '../icons.js';
 import { isUnique } from '../suggestions.js';
@@ -10,7 +11,8 @@ import { isUnique } from '../suggestions.js';
 /** @import { ListedRoom, UserProfile } from '../../actor-cluster-client.js' */
 /**
  * @typedef {object} FinderListener
- * @property {(text: string) => string | null} filter Narrows the user's own rooms, and returns the one that is meant.
+ * @property {(text: string) => {key: string, label: string}[]} filter Narrows the user's own rooms, and returns those that are left.
+ * @property {(key: string | null) => void} mark Shows which of them the Enter key would open.
  * @property {() => boolean} focusList
  * @property {(key: string) => unknown} open
  * @property {(title: string) => unknown} create Makes a private room.
@@ -108,7 +110,7 @@ export class Finder {
     const { t, tNodes } = this.#words;
     const text = this.#text;
     const { room, direct, secret } = this.#buttons;
-    this.#listener.filter(text);
+    this.#markMeant(text, []);
     clearTimeout(this.#timer);
     this.#ways.hidden = text === '' && !isBrowsing;
     this.#new.ariaExpanded = `${!this.#ways.hidden}`;
@@ -118,10 +120,22 @@ export class Finder {
     direct.hidden = true;
     /** @type {(way: HTMLElement, sign: import('../icons.js').IconName, label: (Node | string)[]) => void} */
     const fill = (way, sign, label) => way.replaceChildren(icon(sign), element('span', {}, ...label));
-    fill(room, 'hash', tNodes('Join or create the room {name}', { name: isolated(text) }));
+    fill(room, 'hash', tNodes('Join or create the public room {name}', { name: isolated(text) }));
     fill(direct, 'at-sign', tNodes('Talk to {name}', { name: isolated(text) }));
     fill(secret, 'lock', tNodes('New private room {name}', { name: isolated(text) }));
     if (!this.#ways.hidden) this.#timer = setTimeout(() => this.#attempt(this.#suggest(text)), isBrowsing ? 0 : PAUSE_MS);
+  }
+
+  /**
+   * Returns the key of what the Enter key would open, or null.
+   * @param {string} text
+   * @param {{key: string, label: string}[]} others What the server has found.
+   */
+  #markMeant(text, others) {
+    const own = this.#listener.filter(text).map(room => ({ ...room, isOwn: true }));
+    const meant = meantIn([...own, ...others.map(other => ({ ...other, isOwn: false }))], text);
+    this.#listener.mark(meant);
+    return meant;
   }
 
   /** @param {string} text */
@@ -130,12 +144,17 @@ export class Finder {
     const wanted = text.slice(0, TEXT_MAX).toWellFormed();
     const [rooms, { profiles }, user] = await Promise.all([
       this.#roomsLike(wanted, 1), wanted ? this.#client.searchUsers(wanted, { limit: SHOWN_MAX }) : { profiles: [] }, this.#userOf(text)]);
-    if (text !== this.#text) return;
+    if (text !== this.#text) return null;
     const isNew = (/** @type {string} */ room) => !list.entryOf(room).isListed;
-    const others = rooms.filter(({ room }) => isNew(room)).slice(0, text ? SHOWN_MAX : BROWSED_MAX);
-    const people = profiles.filter(person => person.user !== this.#store.user);
+    const others = ranked(rooms.filter(({ room }) => isNew(room)), text, ({ room, title }) => ({ label: title || room, alias: room }))
+      .slice(0, text ? SHOWN_MAX : BROWSED_MAX).map(({ one }) => one);
+    const people = ranked(profiles.filter(person => person.user !== this.#store.user), text, namesOf).map(({ one }) => one);
     this.#suggested.replaceChildren(...people.map(person => this.#personOf(person, profiles)), ...others.map(room => this.#roomOf(room)));
     this.#buttons.direct.hidden = !user || people.some(person => person.user === user);
+    return this.#markMeant(text, [
+      ...people.map(person => ({ ...namesOf(person), key: directRoom(person.user) })),
+      ...others.map(({ room, title }) => ({ key: room, label: title || room })),
+    ]);
   }
 
   /** @param {string} name Returns the id of the user whom it names; null if it names nobody. */
@@ -202,19 +221,16 @@ export class Finder {
   }
 
   /**
-   * The Enter key opens only what has exactly that name. A misspelled person would otherwise become a public room.
+   * It waits for the server's people, because a room whose title has a person's name must not get a private message.
+   * It never creates a room, which a misspelled person would otherwise become.
    * @param {string} text
    */
   async #enter(text) {
-    const own = this.#listener.filter(text);
-    if (own) return this.#open(own);
     clearTimeout(this.#timer);
     const holds = this.#listener.beginChoice();
-    await this.#suggest(text);
+    const meant = this.#store.connection.state === 'connected' ? await this.#suggest(text) : this.#markMeant(text, []);
     if (text !== this.#text || !holds()) return undefined;
-    const choices = [...this.#suggested.querySelectorAll('button')];
-    const exact = choices.filter(choice => folded(choice.value) === folded(text));
-    return exact.length === 1 ? exact[0].click() : (choices[0] ?? this.#buttons.room).focus();
+    return meant ? this.#open(meant) : (this.#suggested.querySelector('button') ?? this.#buttons.room).focus();
   }
 
   /**
@@ -223,6 +239,7 @@ export class Finder {
    */
   async #take(way, name) {
     if (way === 'private') {
+      if (name.length > TEXT_MAX) throw new Error(this.#words.t('A title has at most 100 characters, and a topic 1,000.'));
       this.clear();
       return this.#listener.create(name);
     }
@@ -234,13 +251,14 @@ export class Finder {
     return this.#open(key);
   }
 
-  /** @param {string} text Returns an existing public room, if its name differs only in case, width or accents; or else a new one. */
+  /** @param {string} text Returns an existing public room, if its name or title differs only in case, width or accents; or a new one. */
   async #publicRoom(text) {
     const { prefix = '' } = this.#listener;
     const title = text.startsWith(prefix) ? text.slice(prefix.length) : text;
     const name = prefix + title;
-    const rooms = (await this.#roomsLike(title.slice(0, TEXT_MAX).toWellFormed(), PAGES_MAX)).map(({ room }) => room);
-    const existing = rooms.includes(name) ? name : rooms.find(room => folded(room) === folded(name));
+    const rooms = await this.#roomsLike(title.slice(0, TEXT_MAX).toWellFormed(), PAGES_MAX);
+    const existing = (rooms.find(({ room }) => room === name) ?? rooms.find(({ room }) => folded(room) === folded(name))
+      ?? rooms.find(listed => listed.room.startsWith(prefix) && folded(listed.title ?? '') === folded(title)))?.room;
     if (prefix && !existing && this.#isListing) this.#store.actsIn(name).create({ title });
     return existing ?? name;
   }

@@ -5,6 +5,7 @@ import { button, element, isTouchScreen, isolated, setText } from '../dom.js';
 import { Emblem, icon } from '../icons.js';
 import { byArrows } from '../keys.js';
 import { folded } from '../../text/mentions.js';
+import { ranked } from '../../text/ranking.js';
 import { mayHaveArrived } from '../../outbox/commands.js';
 import { styleSheet } from '../styles.js';
 import { levelOf } from '../../store/membership.js';
@@ -35,6 +36,8 @@ export class ListView {
   /** In the order in which they should be shown. @type {Map<string, Line>} */
   #lines = new Map();
   #wanted = '';
+  /** The room that the Enter key would open. @type {string | null} */
+  #meant = null;
   #aiming = 0;
 
   /**
@@ -72,20 +75,22 @@ export class ListView {
   }
 
   /**
-   * Shows only the rooms whose labels contain a text. Returns the best match, which it marks.
+   * Shows only the rooms whose labels contain a text, and returns them with the best match first.
    * @param {string} text
    */
   find(text) {
-    this.#wanted = text;
-    const wanted = folded(text);
-    const all = [...this.#lines].map(([room, line]) => ({ room, line, label: wanted && folded(line.label) }));
-    const best = wanted ? all.find(({ label }) => label === wanted) ?? all.find(({ label }) => label.includes(wanted)) : undefined;
-    for (const { line, label } of all) {
-      line.node.hidden = !label.includes(wanted);
-      line.node.classList.toggle('meant', line === best?.line);
-    }
-    this.#stopAt(best?.line.button ?? this.#current);
-    return best?.room ?? null;
+    const wanted = folded(this.#wanted = text);
+    for (const line of this.#lines.values()) line.node.hidden = wanted !== '' && !folded(line.label).includes(wanted);
+    this.mark(wanted ? this.#meant : null);
+    const found = wanted ? [...this.#lines].filter(([, line]) => !line.node.hidden) : [];
+    return ranked(found.map(([key, { label }]) => ({ key, label })), text, room => room).map(({ one }) => one);
+  }
+
+  /** @param {string | null} room */
+  mark(room) {
+    this.#meant = room;
+    for (const [key, line] of this.#lines) line.node.classList.toggle('meant', key === room);
+    this.#stopAt(this.#lines.get(room ?? '')?.button ?? this.#current);
   }
 
   focus() { this.#current?.focus(); }

@@ -4,9 +4,11 @@
 import { addressOf } from '../../actor-cluster-client.js';
 import { labelOf, levelOf } from '../../store/membership.js';
 import { isUnread, lastSeqOf } from '../../store/read-position.js';
+import { fragmentOf } from '../address.js';
 import { button, isAttended } from '../dom.js';
 import { icon } from '../icons.js';
 import { unformatted } from '../text.js';
+import { showCard } from './cards.js';
 import { invitationTo } from './invitation.js';
 
 /** @import { Item, OwnRoom } from '../../actor-cluster-client.js' */
@@ -22,7 +24,7 @@ import { invitationTo } from './invitation.js';
  * @typedef {object} Told What a room had when it was last checked.
  * @property {number} head
  * @property {number} count
- * @property {{notification: Notification, seq: number}} [shown]
+ * @property {{card: import('./cards.js').Card, seq: number}} [shown]
  * @property {number} [timer]
  */
 
@@ -104,7 +106,7 @@ export class Notifications {
     const { words, isUndisturbed } = this.#options;
     if (permission() !== 'granted' || isAttended() || isUndisturbed?.()) return;
     const name = labelOf(entry, this.#store.connection.profiles, words);
-    this.#raise(entry.room, 0, told, name, await invitationTo(this.#store, entry.room, words));
+    await this.#raise(entry.room, 0, told, name, await invitationTo(this.#store, entry.room, words));
   }
 
   /** @param {OwnRoom} entry */
@@ -135,7 +137,7 @@ export class Notifications {
     const name = profiles.nameOf(user, words);
     const title = addressOf(room).kind === 'direct' ? name : t('{name} in {room}', { name, room: labelOf(entry, profiles, words) });
     const body = describe?.(message, []) || unformatted(text ?? '', hasMarkdown) || files?.[0]?.name;
-    this.#raise(room, seq, told, title, body);
+    await this.#raise(room, seq, told, title, body);
   }
 
   /**
@@ -145,15 +147,14 @@ export class Notifications {
    * @param {string} title
    * @param {string} [body]
    */
-  #raise(room, seq, told, title, body) {
-    const options = { body, tag: room, renotify: true };
+  async #raise(room, seq, told, title, body) {
     try {
-      told.shown = { notification: new Notification(title, options), seq };
-      told.shown.notification.onclick = () => {
+      const card = await showCard(title, { body, room, seq, fragment: fragmentOf(room, this.#store.user, seq) }, () => {
         focus();
         hide(told);
         this.#options.open(room, seq);
-      };
+      });
+      told.shown = { card, seq };
     } catch (error) {
       console.warn('This browser shows notifications only for installed pages.', error);
     }
@@ -162,7 +163,7 @@ export class Notifications {
 
 /** @param {Told} told */
 function hide(told) {
-  told.shown?.notification.close();
+  told.shown?.card.close();
   told.shown = undefined;
 }
 

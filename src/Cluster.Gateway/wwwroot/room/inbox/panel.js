@@ -1,12 +1,14 @@
 // The content of the list element: its connection, the rooms with their last messages, and the notices of the selected room.
 
+import { directRoom } from '../../actor-cluster-client.js';
 import { isMessage } from '../../outbox/commands.js';
 import { failureOf } from '../../store/failures.js';
 import { labelOf } from '../../store/membership.js';
 import { custom } from '../custom.js';
-import { element, frameAttributesOf, setText } from '../dom.js';
+import { button, element, frameAttributesOf, setText } from '../dom.js';
 import { UnsentBar } from '../outgoing.js';
 import { StatusBanner } from '../status.js';
+import { showUndoList } from '../undo-list.js';
 import { listedOf } from './entries.js';
 import { ListView } from './list-view.js';
 import { NotifyChoice } from './notify-choice.js';
@@ -21,6 +23,7 @@ export class InboxPanel {
   #banner;
   #choice;
   #empty;
+  #blocks;
   #unsent = new UnsentBar();
   #notice = element('div', { part: 'error', class: 'error', role: 'alert' });
   #fault = '';
@@ -41,17 +44,11 @@ export class InboxPanel {
     this.#banner = new StatusBanner(words, reconnect);
     this.list = new ListView(root, words, choose);
     this.#empty = element('p', { part: 'empty', class: 'empty', hidden: '' }, t('You have no conversations yet.'));
-    this.#choice = new NotifyChoice(words, (room, change) => {
-      this.notify('');
-      try {
-        this.#store?.actsIn(room).notify(change);
-      } catch (error) {
-        this.notify(words.explain(failureOf(error)));
-      }
-    });
+    this.#choice = new NotifyChoice(words, (room, change) => this.#act(store => store.actsIn(room).notify(change)));
+    this.#blocks = button(t('Blocked people'), node => this.#showBlocks(node), { part: 'button blocks', class: 'way allow', hidden: '' });
     this.#choice.draw(undefined);
     this.node = element('nav', { ...frameAttributesOf(words), 'aria-label': t('Your rooms') },
-      this.#banner.node, this.#unsent.node, this.#empty, this.list.node, this.#choice.node, this.#notice);
+      this.#banner.node, this.#unsent.node, this.#empty, this.list.node, this.#blocks, this.#choice.node, this.#notice);
     root.replaceChildren(this.node);
   }
 
@@ -68,6 +65,7 @@ export class InboxPanel {
     const words = this.#words;
     const { list, profiles, conversations } = (this.#store = store).connection;
     this.#banner.draw(store.connection);
+    this.#blocks.hidden = list.blocked.length === 0;
     this.#empty.hidden = !list.isLoaded || rooms.length > 0;
     setText(this.#notice, list.failure ? words.explain(list.failure) : this.#fault);
     // A room element reports them while it shows a room.
@@ -88,6 +86,25 @@ export class InboxPanel {
    * @param {string | null} room It need not be in the list yet.
    */
   labelOf({ connection: { list, profiles } }, room) { return room ? labelOf(list.entryOf(room), profiles, this.#words) : ''; }
+
+  /** @param {(store: Store) => Promise<unknown>} act Returns null if it could not be queued. */
+  #act(act) {
+    this.notify('');
+    try {
+      return this.#store ? act(this.#store) : null;
+    } catch (error) {
+      this.notify(this.#words.explain(failureOf(error)));
+      return null;
+    }
+  }
+
+  /** @param {HTMLElement} opener */
+  #showBlocks(opener) {
+    const { t } = this.#words;
+    const { list, profiles } = /** @type {Store} */ (this.#store).connection;
+    const undo = (/** @type {string} */ user) => this.#act(store => store.actsIn(directRoom(user)).block(false));
+    return showUndoList(opener, profiles, this.#words, { title: t('Blocked people'), label: t('Unblock'), users: list.blocked, undo });
+  }
 
   /**
    * @param {RoomRenderer} renderRow

@@ -159,7 +159,7 @@ export class Search {
    */
   #add(query, { found: all, before, partial }, continues) {
     const { t } = this.#words;
-    const found = all.filter(({ room, item }) => !this.#store.connection.list.hides(room, item.user));
+    const found = all.filter(({ item }) => !this.#store.connection.list.conceals(item.user));
     this.#show(query);
     if (!continues) this.#list.replaceChildren();
     this.#list.append(...found.map(({ room, item }) => this.#entryOf(room, item, query.text)));

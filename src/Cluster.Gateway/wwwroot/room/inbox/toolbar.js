@@ -5,7 +5,7 @@ import { Finder } from './finder.js';
 import { Search } from './search.js';
 
 /**
- * @typedef {Omit<import('./finder.js').FinderListener, 'filter' | 'focusList' | 'open'>
+ * @typedef {Omit<import('./finder.js').FinderListener, 'filter' | 'mark' | 'focusList' | 'open'>
  *   & Pick<import('./search.js').SearchListener, 'current'>
  *   & {open: (room: string, seq?: number) => unknown}} ToolbarListener
  */
@@ -23,6 +23,7 @@ export class Toolbar {
     this.finder = new Finder(store, words, {
       ...listener,
       focusList: () => list.focusFirst(),
+      mark: room => list.mark(room),
       filter: text => {
         if (text) this.search.end();
         return list.find(text);

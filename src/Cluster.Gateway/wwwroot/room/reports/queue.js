@@ -85,6 +85,11 @@ export class Queue {
       const flags = { delete: remove.input.checked, ban: ban.input.checked, remove: period.value !== '' };
       await this.#decide(report, { ...flags, since, reason: reason.value }, node, fault);
     }, { class: 'primary' });
+    const dismiss = async () => {
+      const question = t('reports: {name} is told nothing of a dismissal. Discard your note?', { name });
+      if (reason.value.trim() && await ask(node, words, question, t('reports: Dismiss')) !== 'yes') return;
+      await this.#decide(report, {}, node, fault);
+    };
     const draw = () => {
       reach.hidden = !period.value;
       remove.input.disabled = Boolean(item && period.value);
@@ -110,7 +115,7 @@ export class Queue {
       reasons, item && remove.node, ban.node, labelled(t('reports: Their other messages'), period), reach,
       labelled(t('reports: What {name} is told', { name }), reason), fault,
       element('div', { class: 'choices' },
-        button(t('reports: Dismiss'), () => this.#decide(report, {}, node, fault), { class: 'plain' }), apply));
+        button(t('reports: Dismiss'), dismiss, { class: 'plain' }), apply));
     node.addEventListener('change', draw);
     draw();
     return { node, reasons };

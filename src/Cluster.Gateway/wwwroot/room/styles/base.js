@@ -116,6 +116,10 @@ dialog:has(.choices) { width: 26em; }
 dialog:has(.choices) .title { padding-top: var(--_gap); border: 0; }
 .choices { display: flex; justify-content: end; gap: var(--_gap); padding: var(--_gap) var(--_gap2) var(--_gap2); }
 .choices input { flex: 1; }
+.undo-list { width: 26em; max-width: 100%; margin: 0; padding: var(--_gap) var(--_gap2); }
+.undo-list li { display: flex; align-items: center; justify-content: space-between; gap: var(--_gap); padding-block: var(--_half); }
+.undo-list bdi { overflow-wrap: anywhere; }
+.undone bdi { text-decoration: line-through; }
 .completion {
   position: absolute; z-index: 3; top: 100%; max-width: 100%; margin: 0; padding: var(--_half); list-style: none;
   color: var(--_text); background: var(--_background); border: var(--_line); border-radius: var(--_round); box-shadow: var(--_shadow);

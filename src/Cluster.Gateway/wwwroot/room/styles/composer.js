@@ -7,6 +7,7 @@ export const COMPOSER_CSS = `
 .chip { font-size: var(--_small); background: var(--_bubble); border-radius: var(--_round); }
 .chip > span { min-width: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 .chip > span > :is(.icon, .local) { margin-inline-end: var(--_gap); vertical-align: middle; }
+.naming { padding-inline: var(--_gap); color: var(--_muted); }
 .row {
   position: relative; display: flex; align-items: end; gap: 2px; padding: var(--_half); border: var(--_line); border-radius: var(--_radius);
 }

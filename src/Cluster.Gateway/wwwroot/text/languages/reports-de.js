@@ -41,4 +41,6 @@ export default {
   'reports: You are banned from {room}.': 'Sie sind in {room} gesperrt.',
   'reports: You are banned from the rooms concerned.': 'Sie sind in den betroffenen Räumen gesperrt.',
   'reports: Reason: {reason}': 'Grund: {reason}',
+  'reports: {name} is told nothing of a dismissal. Discard your note?':
+    '{name} erfährt nichts von einer Abweisung. Die Notiz verwerfen?',
 };

@@ -41,4 +41,5 @@ export default {
   'reports: You are banned from {room}.': 'L’accès à {room} vous est interdit.',
   'reports: You are banned from the rooms concerned.': 'L’accès aux salons concernés vous est interdit.',
   'reports: Reason: {reason}': 'Motif : {reason}',
+  'reports: {name} is told nothing of a dismissal. Discard your note?': '{name} ne saura rien d’un rejet. Abandonner votre note ?',
 };

@@ -38,4 +38,5 @@ export default {
   'reports: You are banned from {room}.': '{room}から追放されました。',
   'reports: You are banned from the rooms concerned.': '該当するルームから追放されました。',
   'reports: Reason: {reason}': '理由：{reason}',
+  'reports: {name} is told nothing of a dismissal. Discard your note?': '却下は{name}には通知されません。メモを破棄しますか？',
 };

@@ -1,0 +1,1 @@
+export{ClientSession,ClusterClient,ClusterClientError,addressOf,conferenceKey,directRoom,privateRoom}from"./part-client.js";

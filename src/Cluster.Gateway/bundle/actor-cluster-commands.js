@@ -1,0 +1,1 @@
+export{CommandWindow,answerOf,expiryOf,opensRoom}from"./part-client.js";

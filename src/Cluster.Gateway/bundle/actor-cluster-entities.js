@@ -1,0 +1,1 @@
+export{EntityStreams}from"./part-client.js";

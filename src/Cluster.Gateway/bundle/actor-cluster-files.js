@@ -1,0 +1,1 @@
+export{ClusterClientError,upload}from"./part-client.js";

@@ -1,0 +1,1 @@
+export{guestNameOf,guestPass,readGuestLink}from"./part-client.js";

@@ -1,0 +1,1 @@
+export{HeldEntityCalls}from"./part-client.js";

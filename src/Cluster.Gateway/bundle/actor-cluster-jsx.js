@@ -1,0 +1,1 @@
+import"./actor-cluster-room.js";import"./actor-cluster-room-list.js";

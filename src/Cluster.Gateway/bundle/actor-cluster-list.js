@@ -1,0 +1,1 @@
+export{KNOWN_MAX,copyOf,fingerprintOf,pageOf}from"./part-client.js";

@@ -1,0 +1,1 @@
+export{isReadable,post}from"./part-client.js";

@@ -1,0 +1,1 @@
+export{RoomStreams,addressOf,conferenceKey,directRoom,fieldOf,itemOf,privateRoom,roomOf}from"./part-client.js";

@@ -1,0 +1,1 @@
+export{ClientSession,addressOf,conferenceKey,directRoom,privateRoom}from"./part-client.js";

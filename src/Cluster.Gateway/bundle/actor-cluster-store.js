@@ -1,0 +1,1 @@
+import{Store as e,faceOf as t,settingsOf as n}from"./part-store.js";const r=new WeakMap;function i(i={}){let{token:a=null,language:o}=i;if(![`string`,`function`].includes(typeof(a??``)))throw TypeError(`token must be a text, or a function that returns one.`);let s={token:a,isActive:!0},c=e.open(n(i),s);return r.has(c)?c.release(s):r.set(c,s),t(c,o)}export{i as openStore};

@@ -1,0 +1,1 @@
+export{addTexts}from"./part-store.js";

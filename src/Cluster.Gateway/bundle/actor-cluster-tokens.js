@@ -1,0 +1,1 @@
+export{AccessTokens,subprotocolsOf}from"./part-client.js";

@@ -1,0 +1,108 @@
+// Finding and mentioning people, and undoing blocks and bans.
+
+import assert from 'node:assert/strict';
+import { directRoom } from '../../src/Cluster.Gateway/wwwroot/actor-cluster-client.js';
+import { until } from './sample-node.mjs';
+
+const press = (scope, name) => scope.getByRole('button', { name, exact: true }).click();
+const userBeside = (client, name) => client.user.replace(/^[a-z]+/, name);
+
+export const peopleCases = {
+  async 'the client keeps each field of each kind of item that the server sends'({ room, bob, eve, url }) {
+    const { seq } = await bob.say(room, 'Hello', { type: 'note', data: { a: 1 } });
+    await eve.say(room, 'Hi', { reply: seq, inRoom: true });
+    for (const off of [false, true]) await eve.react(room, seq, '👍', { off });
+    await bob.edit(room, seq, 'Hello again');
+    await bob.pinMessage(room, seq);
+    await bob.unpinMessage(room, seq);
+    await bob.setData(room, { type: 'order', data: [1] });
+    for (const act of ['moderator', 'ban', 'forgive']) await bob.do(room, act, { whom: eve.user });
+    await bob.do(room, 'topic', { text: 'Lunch' });
+    await bob.delete(room, seq);
+    await bob.say(directRoom(eve.user), 'Stop it');
+    await bob.block(eve.user);
+    await bob.block(eve.user, { off: true });
+    for (const [key, path] of [[room, `rooms/${room}`], [directRoom(eve.user), `direct/${eve.user}`]]) {
+      const sent = (await (await fetch(`${url}/api/chat/${path}/messages?user=${bob.user}&after=0&limit=100`)).json()).items;
+      const { items } = await bob.history(key, 0, 100);
+      assert.ok(sent.some(({ off }) => off));
+      assert.deepEqual(items, items.map((item, index) => ({ ...item, ...sent[index] })));
+    }
+  },
+
+  async 'a block hides reactions, topics, previews and results, and the list of blocks ends it'({ room, bob, eve, open, connect }) {
+    const ann = await open('ann');
+    const other = await connect('ann');
+    await bob.do(room, 'moderator', { whom: eve.user });
+    const { seq } = await bob.say(room, 'Lunch?');
+    await eve.say(directRoom(other.user), 'Cheap coins');
+    await eve.react(room, seq, '😂');
+    await eve.do(room, 'topic', { text: 'Rude' });
+    const traces = [ann.part('reaction'), ann.part('event', 'Rude'), ann.part('preview', 'Cheap coins')];
+    for (const trace of traces) await trace.waitFor();
+
+    await other.block(eve.user);
+    for (const trace of traces) await trace.waitFor({ state: 'detached' });
+    await until('the message is indexed', async () => (await other.search('coins')).found.length > 0);
+    await ann.page.getByLabel('Search messages').fill('coins');
+    await ann.page.keyboard.press('Enter');
+    await ann.page.getByText('Nothing was found.').waitFor();
+    await ann.page.keyboard.press('Escape');
+
+    await ann.part('blocks').click();
+    await press(ann.part('dialog'), `Unblock: ${eve.user}`);
+    await press(ann.part('dialog'), 'Close');
+    for (const trace of traces) await trace.waitFor();
+    await ann.part('room', 'Cheap coins').click();
+    await ann.part('event', 'ended the block').waitFor();
+  },
+
+  async 'a moderator lists the bans and lifts one, and a member cannot'({ room, bob, eve, open }) {
+    const mod = await open('mod');
+    await assert.rejects(eve.members(room, { banned: true }), { code: 'NotAllowed' });
+    await bob.do(room, 'moderator', { whom: userBeside(bob, 'mod') });
+    for (const whom of [eve.user, 'kim']) await bob.do(room, 'ban', { whom });
+
+    await mod.part('details-button').click();
+    await press(mod.page, 'Banned people');
+    await mod.page.getByRole('button', { name: `Lift a ban: ${eve.user}` }).dblclick();
+
+    await mod.part('event', 'lifted the ban').waitFor();
+    assert.deepEqual((await bob.members(room, { banned: true })).members.map(({ user }) => user), ['kim']);
+    assert.deepEqual((await bob.members(room, { banned: true, behind: 'kim' })).members, []);
+  },
+
+  async 'a double click decides one report, and a note is not dropped unasked'({ room, bob, eve, open }) {
+    const mod = await open('mod');
+    await bob.do(room, 'moderator', { whom: userBeside(bob, 'mod') });
+    for (const text of ['First', 'Second']) await bob.report(room, { seq: (await eve.say(room, text)).seq, reason: 'Spam' });
+    await mod.part('open-reports', '2').click();
+    const dismiss = mod.page.getByRole('button', { name: 'Dismiss' });
+
+    await dismiss.first().click();
+    await until('one is left', async () => await mod.part('report').count() === 1);
+    await dismiss.dispatchEvent('click', { detail: 2 });
+    await mod.page.getByLabel(/is told$/).fill('Be kind');
+    await dismiss.click();
+
+    await press(mod.page.getByRole('dialog', { name: /Discard your note/ }), 'Cancel');
+    assert.equal((await bob.decisions()).decisions.length, 1);
+  },
+
+  async 'the finder opens a person before a room that has their name, and a room by its title'({ room, bob, eve, open }) {
+    const ann = await open('ann');
+    await eve.say(directRoom(userBeside(eve, 'ann')), 'Hello');
+    await bob.do(room, 'title', { text: `Party for ${eve.user}` });
+    await bob.create(`${room}-b`, { title: `Canteen ${room}` });
+    await ann.part('label', 'Party').waitFor();
+    const finder = ann.page.getByPlaceholder('Find a room or a person');
+
+    await finder.fill(eve.user);
+    await finder.press('Enter');
+    await ann.part('message', 'Hello').waitFor();
+    await finder.fill(`canteen ${room}`);
+    await ann.page.getByRole('button', { name: /^Join or create/ }).click();
+
+    await until('ann has joined', async () => (await bob.members(`${room}-b`)).members.length === 2);
+  },
+};
