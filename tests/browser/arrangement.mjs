@@ -24,6 +24,11 @@ function randomRoom() {
 }
 
 await runCases({
+  'a member who stays a member gets no line'() {
+    const items = ['', 'bob'].map((user, index) => ({ kind: 'did', act: 'member', seq: index + 1, user, whom: 'eve', at: 0 }));
+    assert.deepEqual(arrange(items, randomRoom().rules).lines.map(({ item }) => item.user), ['bob']);
+  },
+
   'the room leads to each new reply, and shows those that are meant for the user'() {
     for (let round = 0; round < 500; round++) {
       const { items, rules, lines } = randomRoom();

@@ -61,15 +61,17 @@ export const embeddingCases = {
       gateway.send({ op: 'bye', code: 'Expired', message: '' });
       await page.waitForFunction(count => document.querySelector('actor-cluster-room').client.failOvers === count, failOvers);
     }
+    await part('input').fill('private');
     gateway.bye = 'NoUser';
     gateway.send({ op: 'bye', code: 'Expired', message: '' });
     await part('status', 'You are not signed in.').waitFor();
+    assert.equal(await part('input').inputValue(), '');
     assert.deepEqual(await room.evaluate('offered'), [bearer('plain'), bearer('camel'), bearer('snake'), undefined]);
     assert.ok(await part('send').isDisabled());
     gateway.bye = null;
     answers.push({ body: 'again' });
     await part('button', 'Reconnect').click();
-    await page.waitForFunction(() => document.querySelector('actor-cluster-room').client.node === 'n1');
+    await page.waitForFunction(() => document.querySelector('actor-cluster-room').shadowRoot.querySelector('textarea').value === 'private');
   },
 
   async 'a failing token-url is named, until it answers'({ open, part, page }) {

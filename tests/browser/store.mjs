@@ -338,7 +338,7 @@ const cases = {
 
   async 'a photo arrives without its location'({ bob, key, room }) {
     room.send('a photo', { files: [new File(['<a exif:GPSLatitude="35,41N">'], 'photo.jpg', { type: 'image/jpeg' })] });
-    await shows(room, ({ messages }) => messages.at(-1).files.length > 0 && messages.at(-1).state === 'sent');
+    await shows(room, ({ messages }) => messages.at(-1).files[0]?.id);
     const url = await bob.file(key, room.snapshot.messages.at(-1).files[0].id);
     assert.equal(await (await fetch(url)).text(), '<a exif:GPSLatitude="      ">');
   },
@@ -452,6 +452,20 @@ const cases = {
     await phone.read(key, sent[279].seq).finally(() => phone.close());
     await setOnline(true);
     await shows(room, ({ firstUnread, unread }) => firstUnread === sent[280].seq && unread === 20);
+  },
+
+  async 'the first unread message is known even if the list overtakes the missed messages'({ ann, bob, key, tab, room, setOnline }) {
+    await setOnline(false);
+    const sent = await Promise.all(Array.from({ length: 300 }, (_, i) => bob.say(key, `missed ${i}`)));
+    const phone = await node.client(ann);
+    await phone.read(key, sent[279].seq).finally(() => phone.close());
+    const late = [];
+    tab.held = { push: ({ frame, deliver }) => (frame.op === 'items' ? late.push(deliver) : deliver()) };
+    await setOnline(true);
+    await shows(room, ({ unread }) => unread === 20);
+    tab.held = null;
+    for (const deliver of late) deliver();
+    await shows(room, ({ firstUnread }) => firstUnread === sent[280].seq);
   },
 
   async 'without the list, only the recent rooms are streamed, and another opens in one exchange'({ bob, key, openTab }) {

@@ -59,7 +59,7 @@ XML
 readme FromProjects "<ProjectReference Include=\"$root/src/Cluster.Gateway/Cluster.Gateway.csproj\" />"
 sed -i 's|<Nullable>|<BuildProjectReferences>false</BuildProjectReferences>&|' FromProjects/*.csproj # They are built, perhaps with Lint.
 readme readers/FromPackages "$(ours Gateway)"
-sed -i 's/AddClusterGateway();/& builder.Services.AddSignalR().Services.AddDataProtection().PersistKeysToCluster();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
+sed -i 's/PersistKeysToCluster();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
 # The examples of this manual, and those of the last release's, which must go on compiling.

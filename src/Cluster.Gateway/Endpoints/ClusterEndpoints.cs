@@ -5,7 +5,7 @@ using ActorCluster.Conferences;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Upgrades;
-using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -33,7 +33,7 @@ public static class ClusterEndpoints
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, SdkCacheFilter>());
         PathBaseCookies.AddTo(services);
         services.TryAddEnumerable(
-            ServiceDescriptor.Singleton<IPostConfigureOptions<CookieAuthenticationOptions>, CookieSignOut>()
+            ServiceDescriptor.Singleton<IPostConfigureOptions<AuthenticationOptions>, SessionCookieHandler.Setup>()
         );
         services.AddHostedService<UnfollowedAccounts>();
         services.TryAddSingleton<IUserIdChoice, GatewayChoices>();

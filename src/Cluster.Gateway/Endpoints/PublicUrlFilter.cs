@@ -14,9 +14,19 @@ internal sealed class PublicUrlFilter(PublicAddress address) : IStartupFilter
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
         app =>
         {
-            app.Use((context, inner) => address.Url is { } url ? ServeAsync(url, context, inner) : inner(context));
+            app.Use(
+                (context, inner) => address.Url is { } url ? ServeAsync(url, context, inner) : inner(Secured(context))
+            );
             next(app);
         };
+
+    /// <summary>Without the setting, a proxy can still say that it has used HTTPS. A client gains nothing by it.</summary>
+    private static HttpContext Secured(HttpContext context)
+    {
+        if (context.Request.Headers["X-Forwarded-Proto"] == "https")
+            context.Request.Scheme = "https";
+        return context;
+    }
 
     private static Task ServeAsync(Uri url, HttpContext context, RequestDelegate inner)
     {

@@ -16,8 +16,6 @@ namespace ActorCluster.Gateway;
 /// </summary>
 internal sealed class AccountsFilter(IServiceProvider services, ILogger<ClusterGateway> log) : IStartupFilter
 {
-    private int _hasWarnedOfProxy;
-
     private bool IsNodeServing => services.GetRequiredService<NodeState>().State == HostState.Serving;
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
@@ -48,10 +46,6 @@ internal sealed class AccountsFilter(IServiceProvider services, ILogger<ClusterG
                 .ExecuteAsync(context)
                 .ConfigureAwait(false);
         }
-
-        var isMisled = !request.IsHttps && request.Headers["X-Forwarded-Proto"] == "https";
-        if (isMisled && Interlocked.Exchange(ref _hasWarnedOfProxy, 1) == 0)
-            log.NoPublicUrl();
     }
 
     /// <summary>A starting node may lack its tables, and the keys that protect cookies.</summary>

@@ -54,11 +54,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
         var user = options.AccountIdOf?.Invoke(principal) ?? FindUserId(principal, options.UserIdClaim);
         if (user is null || !ChatNames.IsUser(user))
             return new(principal, expiry) { Error = DescribeMissingUser(context, options) };
-        if (
-            options.UserIdClaim is null
-            && user.Split('@') is [_, var domain]
-            && domain.Contains('.', StringComparison.Ordinal)
-        )
+        if (IsRejectedAddress(user, options))
             return new(principal, expiry) { Error = AddressAsId };
         var displayNameClaim = options.DisplayNameClaim ?? (user == principal.Identity?.Name ? "" : "name");
         var displayName =
@@ -76,6 +72,12 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
             DisplayName = displayName.Length == 0 || displayName == user || mayBeAddress ? null : displayName,
         };
     }
+
+    /// <summary>Returns whether a text is an email address, and no user can sign in with it as their id.</summary>
+    public static bool IsRejectedAddress(string id, ClusterGatewayOptions options) =>
+        options.UserIdClaim is null
+        && id.Split('@') is [_, var domain]
+        && domain.Contains('.', StringComparison.Ordinal);
 
     /// <summary>Creates the caller for the dispatcher. <see cref="User"/> must not be null.</summary>
     public Caller ToCaller() => new(User!, Principal) { Guest = Guest };
@@ -97,7 +99,7 @@ internal sealed record Credentials(ClaimsPrincipal Principal, DateTimeOffset? Ex
                 + "sign in with one, or set UserIdClaim in AddClusterGateway."
             : DescribeRejection(context.Request);
 
-    private static string? FindUserId(ClaimsPrincipal principal, string? claim) =>
+    public static string? FindUserId(ClaimsPrincipal principal, string? claim) =>
         claim switch
         {
             null => FindClaimValue(principal, "sub") ?? principal.Identity?.Name,

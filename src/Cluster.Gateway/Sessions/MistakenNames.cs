@@ -7,14 +7,19 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// Rejects a command that would act on a user's display name as if it were an id, and so reach nobody. It serves
-/// applications without a user directory. Thread-safe.
+/// Rejects a command that would act on a user's display name or address as if it were an id, and so reach nobody. It
+/// serves applications without a user directory. Thread-safe.
 /// </summary>
 /// <remarks>
 /// The name is not resolved, because anybody can choose it. Other unknown ids pass, because their users may not have
 /// connected yet.
 /// </remarks>
-internal sealed class MistakenNames(IChatHost host, CommandDispatcher dispatcher, TimeProvider time)
+internal sealed class MistakenNames(
+    IChatHost host,
+    CommandDispatcher dispatcher,
+    ClusterGatewayOptions options,
+    TimeProvider time
+)
 {
     private readonly RecentValues _passed = new(time);
 
@@ -25,6 +30,8 @@ internal sealed class MistakenNames(IChatHost host, CommandDispatcher dispatcher
     /// <exception cref="CallFailedException">The database is unavailable, or the policy has failed.</exception>
     public async Task<Rejection?> CheckAsync(Caller caller, string name)
     {
+        if (Credentials.IsRejectedAddress(name, options) && !host.Bots.Has(name))
+            return Unknown(name, "an email address");
         var bearers = await host.Store.BearersOfNameAsync(name).ConfigureAwait(false)
             ?? throw new CallFailedException(CallFailure.StoreUnavailable, Rejections.DatabaseUnavailable().Message);
         if (bearers.Count == 0 || host.Bots.Has(name) || name == caller.User)
@@ -39,13 +46,14 @@ internal sealed class MistakenNames(IChatHost host, CommandDispatcher dispatcher
             .ConfigureAwait(false);
         if (failure is not null)
             throw new CallFailedException(CallFailure.StoreUnavailable, failure.Message);
-        return bearers.All(strangers.Contains)
-            ? null
-            : UserLookup.Unknown(name) with
-            {
-                Message = $"There is no user with the id '{name}'. That is a display name; give the user's id.",
-            };
+        return bearers.All(strangers.Contains) ? null : Unknown(name, "a display name");
     }
+
+    private static Rejection Unknown(string name, string kind) =>
+        UserLookup.Unknown(name) with
+        {
+            Message = $"There is no user with the id '{name}'. That is {kind}; give the user's id.",
+        };
 
     /// <summary>Returns the user whom a command would add to a room, or keep out. The room knows all others.</summary>
     private static string? TargetOf(ClientFrame.Command command) =>

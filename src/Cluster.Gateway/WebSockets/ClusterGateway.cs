@@ -90,7 +90,7 @@ internal sealed class ClusterGateway : IClientTransport, IDisposable
             Filters = services.GetService<MessageFilters>(),
             Users = services.GetService<UserLookup>(),
         };
-        MistakenNames = Dispatcher.Users is null ? new(host, Dispatcher, _time) : null;
+        MistakenNames = Dispatcher.Users is null ? new(host, Dispatcher, Options, _time) : null;
         IdSource = new UserIdSource(host);
         _displayNames = new DisplayNameWriter(host, Dispatcher, services.GetService<IClientSessions>(), _time);
         if (Dispatcher.Authorizer is not null && services.GetService<NoticePolicy>() is { IsAsked: true } notices)

@@ -42,14 +42,6 @@ internal static partial class GatewayLog
     [LoggerMessage(EventId = 3008, Message = "A request got 503, because it needs the database: {Reason}")]
     public static partial void RequestLacksDatabase(this ILogger log, LogLevel level, string reason);
 
-    [LoggerMessage(
-        3009,
-        LogLevel.Warning,
-        "A request came through an HTTPS proxy, but redirects and cookies are made for HTTP. Set Cluster:PublicUrl to "
-            + "the URL that users open. This is logged once."
-    )]
-    public static partial void NoPublicUrl(this ILogger log);
-
     [LoggerMessage(3010, LogLevel.Warning, "The sign-in of {User} will be rejected. " + StoreNeedsRequest)]
     public static partial void AccountNotFound(this ILogger log, string user);
 

@@ -3,6 +3,7 @@ using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;
+using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
@@ -14,31 +15,73 @@ namespace ActorCluster.Gateway.Tests;
 /// <summary>The first server of the manual, with a cookie sign-in of its developer's.</summary>
 public sealed class FirstServerTests
 {
-    [Fact]
-    public async Task A_sign_out_closes_that_browsers_connections_even_after_a_renewal_and_no_others()
+    [Theory]
+    [InlineData("out", false)]
+    [InlineData("out", true)]
+    [InlineData("in?user=bob", false)]
+    public async Task The_end_of_a_sign_in_closes_that_browsers_connections_even_after_a_renewal_and_no_others(
+        string ending,
+        bool hasOwnEvents
+    )
     {
         using var folder = new TempFolder();
-        var builder = TestApp.Builder(folder);
-        builder.Services.AddAuthentication().AddCookie();
-        builder.Services.AddDataProtection().PersistKeysToCluster();
-        await using var app = builder.Build();
-        app.MapClusterGateway("/ws");
-        app.MapGet("/in", context =>
-            Results.SignIn(new(new ClaimsIdentity([new("sub", "ann")], "own"))).ExecuteAsync(context)
-        );
-        app.MapGet("/out", context => Results.SignOut().ExecuteAsync(context));
-        await app.StartAsync();
-        var node = app.Services.GetRequiredService<IGatewayNode>();
-        await Eventually.IsAsync("the node is ready", () => node.Readiness.IsReady, () => $"{node.Readiness}");
+        await using var app = await StartWithCookieAsync(folder, hasOwnEvents);
         var url = new Uri(app.Urls.Single());
-        var cookie = await GetAsync(url, "in", "");
+        var cookie = await GetAsync(url, "in?user=ann", "");
         await using var laptop = await ConnectAsync(url, cookie);
-        await using var phone = await ConnectAsync(url, await GetAsync(url, "in", ""));
+        await using var phone = await ConnectAsync(url, await GetAsync(url, "in?user=ann", ""));
 
-        await GetAsync(url, "out", await GetAsync(url, "in", cookie));
+        await GetAsync(url, ending, await GetAsync(url, "in?user=ann", cookie));
 
         Assert.Equal("SignedOut", (string?)(await laptop.NextAsync("bye"))["code"]);
         Assert.Equal("ok", (string?)(await phone.AskAsync(1, """ "cmd":"ping" """))["op"]);
+        await app.StopAsync();
+    }
+
+    [Fact]
+    public async Task Behind_an_HTTPS_proxy_the_cookie_is_secure_without_a_setting()
+    {
+        using var folder = new TempFolder();
+        await using var app = await StartWithCookieAsync(folder, hasOwnEvents: false);
+        using var http = new HttpClient { BaseAddress = new(app.Urls.Single()) };
+        http.DefaultRequestHeaders.Add("X-Forwarded-Proto", "https");
+
+        using var answer = await http.GetAsync("in?user=ann");
+
+        Assert.Contains("; secure", answer.Headers.GetValues("Set-Cookie").Single(), StringComparison.Ordinal);
+        await app.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_message_to_an_email_address_is_rejected_where_no_id_can_be_one()
+    {
+        using var folder = new TempFolder();
+        await using var node = await RealNode.StartAsync(folder);
+        await using var ann = await RawClient.GreetAsync(node.Url, "ann");
+
+        var reply = await ann.AskAsync(1, """ "cmd":"say","direct":"bob@example.com","text":"Hello" """);
+
+        Assert.Equal("UnknownUser", (string?)reply["code"]);
+    }
+
+    [Fact]
+    public async Task Guessing_ids_reveals_no_names()
+    {
+        using var folder = new TempFolder();
+        await using var app = await StartWithCookieAsync(folder, hasOwnEvents: false);
+        var url = new Uri(app.Urls.Single());
+        var random = Guid.NewGuid().ToString();
+        await using var customer = await ConnectAsync(url, await GetAsync(url, "in?user=41&name=Ann", ""));
+        await using var other = await ConnectAsync(url, await GetAsync(url, $"in?user={random}&name=Bob", ""));
+        await using var eve = await ConnectAsync(url, await GetAsync(url, "in?user=42", ""));
+        var question = $""" "cmd":"users","users":["41","{random}"] """;
+
+        var apart = (await eve.AskAsync(1, question)).ToJsonString();
+        foreach (var user in (string[])["41", "42"])
+            await app.Services.GetRequiredService<IChatRooms>().JoinAsync("lobby", user);
+        var together = (await eve.AskAsync(2, question)).ToJsonString();
+
+        Assert.Equal((false, true, true), (apart.Contains("Ann"), apart.Contains("Bob"), together.Contains("Ann")));
         await app.StopAsync();
     }
 
@@ -177,6 +220,26 @@ public sealed class FirstServerTests
 
         Assert.Equal(isClusterLast, failure is ClusterStartException);
         Assert.Equal(isClusterLast, failure is not null);
+    }
+
+    private static async Task<WebApplication> StartWithCookieAsync(TempFolder folder, bool hasOwnEvents)
+    {
+        var builder = TestApp.Builder(folder);
+        builder.Services.AddScoped<CookieAuthenticationEvents>();
+        builder
+            .Services.AddAuthentication()
+            .AddCookie(cookie => cookie.EventsType = hasOwnEvents ? typeof(CookieAuthenticationEvents) : null);
+        builder.Services.AddDataProtection().PersistKeysToCluster();
+        var app = builder.Build();
+        app.MapClusterGateway("/ws");
+        app.MapGet("/in", (string user, string? name) =>
+            Results.SignIn(new(new ClaimsIdentity([new("sub", user), new("name", name ?? user)], "own")))
+        );
+        app.MapGet("/out", context => Results.SignOut().ExecuteAsync(context));
+        await app.StartAsync();
+        var node = app.Services.GetRequiredService<IGatewayNode>();
+        await Eventually.IsAsync("the node is ready", () => node.Readiness.IsReady, () => $"{node.Readiness}");
+        return app;
     }
 
     private static async Task<string> GetAsync(Uri url, string path, string cookie)

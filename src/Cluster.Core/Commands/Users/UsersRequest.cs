@@ -101,6 +101,9 @@ internal sealed record UsersRequest(IReadOnlyList<string> Ids, string? Text, lon
         if (await host.Store.DisplayNamesAsync(others).ConfigureAwait(false) is not { } stored)
             return Rejections.DatabaseUnavailable();
         var (strangers, failure) = await new StrangersRequest([.. stored.Select(known => known.User)])
+        {
+            IsForNames = true,
+        }
             .HandleAsync(context)
             .ConfigureAwait(false);
         if (failure is not null)

@@ -26,6 +26,9 @@ const DELETED_MAX = 20;
 /** @param {Item} item An assistant answers where it was asked. */
 export const isAnswerInRoom = ({ stream, reply, answers }) => Boolean(stream && reply && answers === reply);
 
+/** @param {Item} item The room says so to keep a member from becoming its owner. Nothing has changed for anybody. */
+const isCorrection = ({ kind, act, user }) => kind === 'did' && act === 'member' && !user;
+
 /**
  * The read position passes hidden replies, so the room must lead to each new one: by a line, or by the mark of a thread that is near.
  * `undecidedFrom` is the first reply of which it is not known yet whether it concerns the user; Infinity for none.
@@ -42,7 +45,7 @@ export function arrange(items, rules) {
   /** The one line of each far thread that does not concern the user. It moves down to the newest reply. @type {Map<number, Arranged>} */
   const far = new Map();
   let undecidedFrom = Infinity;
-  for (const item of items) {
+  for (const item of items.filter(one => !isCorrection(one))) {
     const { seq, reply = 0 } = item;
     const form = formOf(item, rules, hidden);
     const last = lines.at(-1);

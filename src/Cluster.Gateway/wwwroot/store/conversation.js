@@ -158,13 +158,13 @@ export class Conversation {
 
   /** Opens the room as soon as that is possible. Call it when its membership has changed. */
   update() {
-    const { isStreamed, isAbsent, hasPosition, cursor, liveFrom } = this.membership;
+    const { isStreamed, isAbsent, hasPosition, cursor, liveFrom, head } = this.membership;
     this.changed();
     if (!this.lease || this.ending) return;
     if (this.isStarted && this.#deferred) this.#goTo(this.#deferred);
     if (this.isStarted && this.#lacksPosition && hasPosition) this.#learnPosition();
     if (this.isStarted || !(isStreamed || isAbsent)) return;
-    if (isAbsent || (hasPosition && cursor >= liveFrom) || this.#hasWaited) {
+    if (isAbsent || (hasPosition && cursor >= Math.max(liveFrom, head)) || this.#hasWaited) {
       this.isStarted = true;
       this.#lacksPosition = !isAbsent && !hasPosition;
       this.#open();
@@ -338,7 +338,7 @@ export class Conversation {
   /** @param {import('./pager.js').Target} target */
   #openAt(target) {
     if (!this.isStarted) return;
-    this.newAfter = this.position < this.pager.head ? this.position : Infinity;
+    this.newAfter = this.position < Math.max(this.pager.head, this.membership.head) ? this.position : Infinity;
     this.#goTo(target);
   }
 

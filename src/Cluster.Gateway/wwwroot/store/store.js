@@ -217,7 +217,7 @@ export class Store {
 
   /** @param {string} code The connection has given up. */
   ended(code) {
-    if (code === 'OtherUser') this.#forgetUser();
+    if (code === 'OtherUser' || (code === 'NoUser' && this.user && this.settings.storage)) this.#forgetUser();
     if (code !== 'Unreachable') this.sender.giveUp(Object.assign(new Error(this.connection.ending?.message), { code }));
     else if (this.#holders.size > 0) this.#timer = setTimeout(() => this.reconnect(), RESTART_MS * (0.5 + Math.random()));
   }

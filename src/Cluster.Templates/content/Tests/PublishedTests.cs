@@ -33,6 +33,21 @@ public sealed class PublishedTests
     }
 
     [Fact]
+    public async Task The_servers_code_makes_one_admin_even_if_several_use_it_at_once()
+    {
+        await using var site = new PublishedSite();
+        await using var scope = site.Services.CreateAsyncScope();
+        var accounts = scope.ServiceProvider.GetRequiredService<Accounts>();
+        var code = (await accounts.Registration.SingleAsync()).AdminCode;
+
+        await Task.WhenAll(
+            Enumerable.Range(1, 4).Select(n => site.RegisterAsync($"Ann {n}", $"{n}@example.org", code))
+        );
+
+        Assert.Equal((1, 1), (await accounts.Users.CountAsync(), await accounts.UserClaims.CountAsync()));
+    }
+
+    [Fact]
     public async Task The_first_user_has_no_rights_in_the_lobby()
     {
         await using var site = new Site();

@@ -152,10 +152,13 @@ export class Details {
 
   /** @param {HTMLElement} opener */
   async #leave(opener) {
-    const { conversation: { kind, room, acts }, act, words } = this.#context;
+    const { conversation: { kind, room, acts, me }, act, words } = this.#context;
     const { t } = words;
-    const question = t('Leave {room}? You can come back only when somebody invites you.', { room: this.#label });
-    if (kind === 'private' && await ask(opener, words, question, t('Leave')) !== 'yes') return;
+    const isLastOwner = this.#entry.role === 'owner' && this.#members.lacksHeirOf(me);
+    const values = { room: this.#label };
+    const question = isLastOwner ? t('Leave {room}? It will have no owner, unless you appoint one first.', values)
+      : t('Leave {room}? You can come back only when somebody invites you.', values);
+    if ((kind === 'private' || isLastOwner) && await ask(opener, words, question, t('Leave')) !== 'yes') return;
     if (act(() => acts.leave())) this.#listener.left(room);
   }
 

@@ -39,6 +39,12 @@ export class Members {
     this.reload();
   }
 
+  /** @param {string} user Returns whether others would stay, with nobody who could become their owner. */
+  lacksHeirOf(user) {
+    const others = this.#members.filter(member => member.role && member.user !== user);
+    return others.length > 0 && !others.some(({ role }) => role === 'owner' || role === 'moderator');
+  }
+
   async reload() {
     const conversation = this.#conversation;
     const turn = ++this.#turn;

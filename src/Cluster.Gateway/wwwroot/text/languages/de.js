@@ -222,6 +222,8 @@ export default {
   'Nobody.': 'Niemand.',
   'Mentions {names}': 'Erwähnt {names}',
   'User {id}': 'Person {id}',
+  'Leave {room}? It will have no owner, unless you appoint one first.':
+    '{room} verlassen? Der Raum hat dann keinen Eigentümer, wenn Sie nicht vorher einen ernennen.',
   'error Banned': 'Sie sind aus diesem Raum verbannt.',
   'error RoomDeleted': 'Der Raum wurde gelöscht.',
   'error FilesLost': 'Die Seite wurde vor dem Hochladen geschlossen. Hängen Sie die Dateien erneut an.',

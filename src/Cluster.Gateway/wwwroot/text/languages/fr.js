@@ -221,6 +221,8 @@ export default {
   'Nobody.': 'Personne.',
   'Mentions {names}': 'Mentionne {names}',
   'User {id}': 'Personne {id}',
+  'Leave {room}? It will have no owner, unless you appoint one first.':
+    'Quitter {room} ? Le salon n’aura plus de propriétaire, sauf si vous en nommez un d’abord.',
   'error Banned': 'L’accès à ce salon vous est interdit.',
   'error RoomDeleted': 'Le salon a été supprimé.',
   'error FilesLost': 'La page a été fermée avant l’envoi des fichiers. Joignez-les à nouveau.',

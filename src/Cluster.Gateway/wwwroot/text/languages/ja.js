@@ -216,6 +216,7 @@ export default {
   'Nobody.': '該当者はいません。',
   'Mentions {names}': 'メンション: {names}',
   'User {id}': 'ユーザー {id}',
+  'Leave {room}? It will have no owner, unless you appoint one first.': '{room}から退出しますか？先にオーナーを指名しないと、オーナーがいなくなります。',
   'error Banned': 'このルームへの参加を禁止されています。',
   'error RoomDeleted': 'このルームは削除されました。',
   'error FilesLost': 'アップロード前にページが閉じられました。もう一度添付してください。',

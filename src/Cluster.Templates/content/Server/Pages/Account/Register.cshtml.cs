@@ -36,16 +36,28 @@ public sealed class RegisterModel(
             return Page();
         await Lobby.EnsureAsync(rooms);
         var user = new IdentityUser(AccountRules.Clean(Name)) { Email = AccountRules.Clean(Email) };
+        await using var transaction = BecomesAdmin ? await accounts.Database.BeginTransactionAsync() : null;
+        if (BecomesAdmin && !await TakeAdminCodeAsync())
+            return Page();
         if (!await TrySaveAsync(Users.CreateAsync(user, password ?? "")))
             return Page();
-        if (BecomesAdmin)
-        {
-            if (!await TrySaveAsync(Users.AddClaimAsync(user, Registration.AdminRole)))
-                return Page();
-            await accounts.Registration.ExecuteUpdateAsync(set => set.SetProperty(row => row.AdminCode, (string?)null));
-        }
+        if (BecomesAdmin && !await TrySaveAsync(Users.AddClaimAsync(user, Registration.AdminRole)))
+            return Page();
+        if (transaction is not null)
+            await transaction.CommitAsync();
         await SignIns.SignInAsync(user, isPersistent: false);
         return LocalRedirect(BecomesAdmin ? "~/Account/Invite" : "~/");
+    }
+
+    /// <summary>Of several who use the link at once, only one gets the code.</summary>
+    private async Task<bool> TakeAdminCodeAsync()
+    {
+        var taken = await accounts
+            .Registration.Where(row => row.AdminCode != null)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.AdminCode, (string?)null));
+        if (taken == 0)
+            Problems.Add("This link has just been used.");
+        return taken > 0;
     }
 
     private async Task<bool> AdmitAsync()
