@@ -96,10 +96,10 @@ public sealed class AssistantOptions
     public int Calls { get; set; } = 3;
 
     /// <summary>
-    /// How long a call waits for the model's next update before it fails: 10 ms to 1 hour; 5 minutes by default. The
-    /// time that a tool takes does not count.
+    /// How long a call waits for the model's next update before it fails: 10 ms to 1 hour; 1 minute by default. The
+    /// time that a tool takes does not count. Such a call is not repeated, because its user has waited long enough.
     /// </summary>
-    public TimeSpan Silence { get; set; } = TimeSpan.FromMinutes(5);
+    public TimeSpan Silence { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>How long one answer may take: 10 ms to 1 hour; 10 minutes by default.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromMinutes(10);

@@ -61,7 +61,7 @@ internal sealed class ModelAnswer(
                     throw new ModelException(reason);
                 if (call.Failure is not { } failure)
                     yield break;
-                if (!rounds.IsBlank || answerTimeout.IsCancellationRequested)
+                if (!rounds.IsBlank || call.HasTimedOut)
                     throw failure;
 
                 // Clients report a rejected prompt in many ways, so any failure that lasts gets a shorter one.
@@ -126,6 +126,8 @@ internal sealed class ModelAnswer(
         private bool _isWaiting;
 
         public ModelException? Failure { get; private set; }
+
+        public bool HasTimedOut => _silenceTimeout.IsCancellationRequested;
 
         /// <summary>
         /// Returns the next update, an empty one during a silence, or null at the end. <see cref="Failure"/> is then

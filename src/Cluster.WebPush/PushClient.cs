@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Collections.Concurrent;
+using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Lib.Net.Http.WebPush;
@@ -72,9 +73,13 @@ internal sealed class PushClient : IDisposable
         {
             var body = string.Concat(cause.Body.Take(200).Select(one => char.IsControl(one) ? ' ' : one));
             var pause = cause.Headers.RetryAfter?.Delta ?? (cause.Headers.RetryAfter?.Date - DateTimeOffset.UtcNow);
+            var advice =
+                cause.StatusCode == HttpStatusCode.Forbidden && _contact.Length == 0
+                    ? $" The service may not accept {contact} as your contact; set WebPush:Contact to a mailto: URL."
+                    : "";
             return new(
                 PushOutcome.ResultOf(cause.StatusCode),
-                $"status {(int)cause.StatusCode} {body}",
+                $"status {(int)cause.StatusCode} {body}{advice}",
                 pause ?? default
             );
         }

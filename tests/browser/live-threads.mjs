@@ -65,6 +65,43 @@ export const threadCases = {
     await ann.part('new').waitFor({ state: 'detached' });
   },
 
+  async 'the list of threads leads to new replies after a reload, and has those first'({ room, bob, open, connect }) {
+    const [ann, phone] = [await open('ann'), await connect('ann')];
+    const roots = [(await phone.say(room, 'Budget?')).seq, (await phone.say(room, 'Dates?')).seq];
+    for (let index = 0; index < 8; index++) await bob.say(room, `Other ${index}`);
+    await ann.part('input').pressSequentially('Read\n');
+    for (const [index, text] of ['Ten', 'Monday'].entries()) await bob.say(room, text, { reply: roots[index] });
+    await ann.part('reply-line', 'Monday').getByRole('button').click();
+    await until('Ann has read all', async () => (await phone.rooms()).rooms[0].unread === 0 && (await phone.mentions()).found.length === 2);
+    await ann.visit();
+    await ann.page.getByRole('button', { name: 'Your threads' }).click();
+    const listed = ann.page.locator('#found li');
+    await listed.first().waitFor();
+    assert.deepEqual((await listed.allTextContents()).map(text => /(New)?(Ten|Monday)$/.exec(text)[0]), ['NewTen', 'Monday']);
+    await listed.first().click();
+    await ann.part('panel').getByText('Ten').waitFor();
+  },
+
+  async 'an emoji is found however it was sent and is typed'({ room, bob, open }) {
+    for (const text of ['Go :rocket:', 'Up 🚀']) await bob.say(room, text);
+    const { page } = await open('ann');
+    for (const text of ['🚀', ':rocket:']) {
+      await page.locator('#wanted').fill('');
+      await page.locator('#wanted').fill(text);
+      await page.locator('#wanted').press('Enter');
+      await page.locator('#found-facts', { hasText: '2 messages' }).waitFor();
+    }
+  },
+
+  async 'inviting a member says that they are in the room'({ bob, open }) {
+    const { page, part } = await open('ann');
+    await page.getByRole('button', { name: 'About this room' }).click();
+    await part('members').getByText(bob.user).waitFor();
+    await page.locator('#whom').fill(bob.user);
+    await page.getByRole('button', { name: 'Invite', exact: true }).click();
+    await page.getByText(`${bob.user} is already in this room.`).waitFor();
+  },
+
   async 'a user who names somebody outside the room is told so'({ room, bob, eve, open }) {
     const ann = await open('ann');
     await eve.say(room, 'Bye');

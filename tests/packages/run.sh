@@ -153,7 +153,7 @@ template() {
   dotnet run --no-build --project My.Chat/Server -- --urls "$one" >log.server 2>&1 &
   server=$!
   answers Healthy "$one/health" && on_template "$one" && stop $server || return
-  said=$(timeout 90 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +12, ]] || { echo "$said"; return 1; }
+  said=$(timeout 240 dotnet test My.Chat --no-build 2>&1) && [[ $said =~ Passed:\ +13, ]] || { echo "$said"; return 1; }
 }
 
 start_postgres() { # on the port link

@@ -14,6 +14,11 @@ public sealed record OpenReport(long Id, DateTimeOffset At, string Room, string 
 
     /// <summary>The message as it was at the time of the report; null for a report of a user.</summary>
     public RoomItem? Message { get; init; }
+
+    /// <summary>
+    /// In a queue, how many open reports the same text of this message has, or this member. It lists the first five.
+    /// </summary>
+    public int Count { get; init; } = 1;
 }
 
 /// <summary>A page of a moderator's queue.</summary>

@@ -24,6 +24,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
     private static readonly TimeSpan SweepInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan RestingSweepInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ReloadDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan WatcherTimeout = TimeSpan.FromSeconds(10);
 
     private readonly string _bucket;
@@ -180,6 +181,12 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
                 _awaitedNodes.Clear();
                 ReplyToWaiting();
                 break;
+            case StopBucket when _isLoaded && !_directory.IsEmpty:
+                // The bucket's next run does not know the users who leave in between, as all do when their node stops.
+                RecordSeen([.. _directory.Online])
+                    .WaitAsync(StopTimeout)
+                    .PipeTo(Self, Self, () => PoisonPill.Instance, _ => PoisonPill.Instance);
+                break;
             case StopBucket:
                 Context.Stop(Self);
                 break;
@@ -226,19 +233,7 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
         var gone = _directory.Sweep(IsLive, Now);
         if (gone.Count == 0)
             return;
-        var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
-        foreach (var user in gone.Where(user => !_directory.IsOnline(user)))
-        {
-            if (_erasedOnline.Remove(user))
-                continue;
-            var status = _statuses.GetValueOrDefault(user, StoredStatus.Default);
-            if (status.Show == Availability.Invisible)
-                continue; // A last-seen time would reveal when the invisible user was connected.
-            _statuses[user] = status with { SeenUnixMs = now };
-
-            // The write is not retried. If it fails, the last-seen time is kept only in this actor's memory.
-            _ = _writer.WriteAsync(new StatementWork(_store.SaveLastSeen(user, now), CancellationToken.None));
-        }
+        _ = RecordSeen(gone.Where(user => !_directory.IsOnline(user)));
         NotifyWatchers(gone);
         if (_statuses.Count <= 2 * PresenceStore.UsersMax)
             return;
@@ -250,6 +245,22 @@ internal sealed class PresenceBucket : UntypedActor, IWithTimers
             .ToList();
         foreach (var user in longestOffline)
             _statuses.Remove(user);
+    }
+
+    /// <summary>The writes are not retried. If one fails, the last-seen time is kept only in this actor's memory.</summary>
+    private Task RecordSeen(IEnumerable<string> users)
+    {
+        var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
+        List<Task> writes = [];
+        foreach (var user in users)
+        {
+            var status = _statuses.GetValueOrDefault(user, StoredStatus.Default);
+            if (_erasedOnline.Remove(user) || status.Show == Availability.Invisible)
+                continue; // A last-seen time would reveal when the invisible user was connected.
+            _statuses[user] = status with { SeenUnixMs = now };
+            writes.Add(_writer.WriteAsync(new StatementWork(_store.SaveLastSeen(user, now), CancellationToken.None)));
+        }
+        return Task.WhenAll(writes);
     }
 
     /// <summary>

@@ -29,6 +29,8 @@ internal sealed class PresenceDirectory
     /// <summary>Whether a user is online only because of <see cref="Grace"/>.</summary>
     public bool HasGracePeriods => _disconnectedAt.Count > 0;
 
+    public IEnumerable<string> Online => _disconnectedAt.Keys.Union(_nodes.Values.SelectMany(node => node.Users));
+
     /// <summary>Replaces the users who are connected to a node.</summary>
     /// <returns>The users who have come online.</returns>
     public IReadOnlyList<string> ApplyAnnouncement(

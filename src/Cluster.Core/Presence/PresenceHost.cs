@@ -39,7 +39,7 @@ internal sealed class PresenceHost : IPresenceHost
     public Func<IReadOnlyList<string>> BatchRecipients { get; set; } = static () => [];
 
     /// <summary>The presence shard region. The argument names the call that enables it, for error messages.</summary>
-    public EntityRegion Region { get; } = new("WithPresence()");
+    public EntityRegion Region { get; } = new("WithPresence()") { Describe = _ => "presence" };
 
     /// <summary>Starts presence once the node is a cluster member.</summary>
     public void Start(ActorSystem system)

@@ -19,6 +19,9 @@ internal sealed class ReportStore(NodeState node, Func<long, string, IEnumerable
     /// <summary>How many reports one user may have that are open, or less than a day old.</summary>
     public const int PerReporterMax = 100;
 
+    /// <summary>A queue lists this many reports of one text of a message, or of one member of a room.</summary>
+    private const int PerSubjectMax = 5;
+
     /// <summary>A queue covers this many rooms, those with the newest reports.</summary>
     private const int RoomsMax = 10_000;
 
@@ -172,7 +175,7 @@ internal sealed class ReportStore(NodeState node, Func<long, string, IEnumerable
             .ConfigureAwait(false)
             is [_];
 
-    /// <summary>Returns a page of the open reports, the newest first, and how many are open.</summary>
+    /// <summary>Returns a page of the open reports, the newest first, and how many subjects they have.</summary>
     public async Task<(List<Report> Reports, long Count)> OpenAsync(
         string user,
         ModeratedRooms rooms,
@@ -182,14 +185,22 @@ internal sealed class ReportStore(NodeState node, Func<long, string, IEnumerable
     {
         if (rooms.Count == 0)
             return ([], 0);
-        var where = $"WHERE r.decision = 0 AND {IsVisible}";
-        var count = await _reader
-            .ReadAsync(new($"SELECT count(*) FROM {_reports} r {where}", ValuesOf(user, rooms)), row => row.GetInt64(0))
-            .ConfigureAwait(false);
-        var page = await ReadAsync(
-                $"{where} AND r.id < @before ORDER BY r.id DESC LIMIT {limit}",
-                [("before", before), .. ValuesOf(user, rooms)]
-            )
+        var open = $"""
+            SELECT id, row_number() OVER (subject ORDER BY id) AS place, count(*) OVER subject AS alike
+            FROM {_reports} r WHERE r.decision = 0 AND {IsVisible}
+            WINDOW subject AS (PARTITION BY room, user_name, seq, message)
+            """;
+        var subjects = new StoreStatement($"SELECT count(*) FROM ({open}) o WHERE place = 1", ValuesOf(user, rooms));
+        var count = await _reader.ReadAsync(subjects, row => row.GetInt64(0)).ConfigureAwait(false);
+        var listed = new StoreStatement(
+            $"""
+            SELECT {Columns}, o.alike FROM {Joined} JOIN ({open}) o ON o.id = r.id
+            WHERE o.place <= {PerSubjectMax} AND r.id < @before ORDER BY r.id DESC LIMIT {limit}
+            """,
+            [("before", before), .. ValuesOf(user, rooms)]
+        );
+        var page = await _reader
+            .ReadAsync(listed, row => ReportOf(row) with { Count = (int)row.GetInt64(row.FieldCount - 1) })
             .ConfigureAwait(false);
         return (page, count[0]);
     }

@@ -5,7 +5,6 @@ using ActorCluster.Links;
 using ActorCluster.Membership;
 using ActorCluster.Sharding;
 using Akka.Configuration;
-using Akka.Hosting.Logging;
 
 namespace ActorCluster.Hosting;
 
@@ -50,7 +49,7 @@ internal static class AkkaDefaults
                     {{StoreLease.DefaultSettings}}
                     akka {
                       actor.provider = cluster
-                      loggers = ["{{typeof(LoggerFactoryLogger).AssemblyQualifiedName}}"]
+                      loggers = ["{{typeof(ManagedClusterLogger).AssemblyQualifiedName}}"]
                       # Slower heartbeats suggest that CPU is scarce, and an idle node spends a fifth of its CPU time on
                       # scheduler ticks. With the default heartbeat, this is Akka's default.
                       scheduler.tick-duration = {{tickMs}}ms

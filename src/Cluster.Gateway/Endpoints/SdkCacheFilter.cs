@@ -29,7 +29,10 @@ internal sealed class SdkCacheFilter : IStartupFilter
 
     private static Task AddHeaderAsync(object response)
     {
-        ((HttpResponse)response).Headers.TryAdd("Cache-Control", "no-cache");
+        var (headers, request) = (((HttpResponse)response).Headers, ((HttpResponse)response).HttpContext.Request);
+        headers.TryAdd("Cache-Control", "no-cache");
+        if (request.Headers.ContainsKey("Service-Worker"))
+            headers.TryAdd("Service-Worker-Allowed", "/"); // For the option "scope" of enablePush.
         return Task.CompletedTask;
     }
 }

@@ -61,6 +61,8 @@ internal static class ReportFrames
             ReportJson.WriteReport(json, report);
             json.WriteNumber("at", report.At.ToUnixTimeMilliseconds());
             WriteItem(json, report.Item);
+            if (report.Count > 1)
+                json.WriteNumber("count", report.Count);
             if (page.Gone.Contains(report.Id))
                 json.WriteBoolean("gone", true);
         });

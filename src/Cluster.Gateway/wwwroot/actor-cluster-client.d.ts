@@ -160,6 +160,8 @@ export interface OpenReport {
   item?: Message;
   /** The message has been deleted since, or has expired. */
   gone?: true;
+  /** How many open reports this message or member has, if several. The first five are listed. */
+  count?: number;
 }
 
 export interface ReportDecision {

@@ -92,6 +92,8 @@ export function countUnsent({ storage = defaultStorage(), user } = {}) {
 /** @param {OutboxOptions} [options] */
 export function forgetUnsent({ storage = defaultStorage(), user } = {}) {
   for (const queue of queuesOf(storage, user)) for (const entry of queue.entries) queue.remove(entry);
-  for (const kind of /** @type {const} */ (['message', 'draft', 'page', 'visits'])) new Shelf(storage, prefixOf(kind, user)).clear();
+  for (const kind of /** @type {const} */ (['message', 'draft', 'page', 'visits', 'unopened'])) {
+    new Shelf(storage, prefixOf(kind, user)).clear();
+  }
   globalThis.dispatchEvent?.(new Event(FORGOTTEN));
 }

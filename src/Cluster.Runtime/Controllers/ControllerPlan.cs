@@ -99,9 +99,17 @@ internal sealed record ControllerPlan(string Name, ImmutableArray<string> Hosts,
             return "this node was the first that could run the controller";
         if (row.RequestedNode == newHolder.Name)
         {
-            return Hosts.IsEmpty && newHolder.Mode == NodeMode.Controller
-                ? "it is in controller mode"
-                : "it was switched by an operator, moved back to a preferred node, or left a draining node";
+            if (Hosts.IsEmpty && newHolder.Mode == NodeMode.Controller)
+                return "it is in controller mode";
+            if (
+                snapshot.Members.FirstOrDefault(member => member.Name == row.Node) is { } left
+                && TierOf(left) > TierOf(newHolder)
+            )
+                return $"it has left {left.Name}, which is being freed of work";
+            var isPreferred =
+                EffectiveMode(snapshot) != SingletonMode.Sticky
+                && Succession(snapshot, row).FirstOrDefault()?.Id == newHolder.Id;
+            return isPreferred ? "it is the preferred node" : "it was switched by an operator";
         }
         if (row.IncarnationId == 0)
             return "its previous node has released it, as in a graceful shutdown";

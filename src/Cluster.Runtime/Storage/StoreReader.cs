@@ -16,7 +16,7 @@ internal sealed class StoreReader(StoreAddress store, int? connectionsMax = null
     public async Task<T> RunAsync<T>(StoreStatement statement, Func<DbDataReader, Task<T>> read)
     {
         await store.BeforeAccess().ConfigureAwait(false);
-        await _readers.WaitAsync().ConfigureAwait(false);
+        await _readers.WaitAsync(statement.Abandoned).ConfigureAwait(false);
         try
         {
             return await store.Engine.ReadAsync(store, statement, read).ConfigureAwait(false);

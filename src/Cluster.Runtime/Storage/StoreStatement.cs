@@ -19,6 +19,9 @@ internal readonly record struct StoreStatement(string Sql, params (string Name, 
     /// </summary>
     public bool ForcesIndex { get; init; }
 
+    /// <summary>Drops a query that still waits for a connection, because its caller has gone.</summary>
+    public CancellationToken Abandoned { get; init; }
+
     /// <summary>
     /// For a frequent statement that is committed with events: the PostgreSQL text in which each parameter is an array.
     /// All such statements of a commit then run as one, before the others. Both databases keep it prepared,

@@ -6,6 +6,7 @@
  * @property {string} [page] The page that a click opens; by default this one.
  * @property {string} [text] What a notification without a message's text says.
  * @property {string} [icon]
+ * @property {string} [scope] The scope of an installable app that has no service worker. Chromium sets its badge only then.
  * @property {boolean} [markdown] Whether messages are Markdown, whose marks a notification then leaves out.
  * @property {() => string | Promise<string>} [accessToken] For an application without cookies.
  */
@@ -85,11 +86,10 @@ function onMessage({ data }) {
   if (typeof data?.actorClusterFragment === 'string') location.hash = data.actorClusterFragment;
 }
 
-/** The application may have a worker of its own, whose scope includes this folder. */
+/** The application may have workers of its own. */
 async function findRegistration() {
   const isUsed = isSupported() && Notification.permission === 'granted';
-  const registration = isUsed ? await navigator.serviceWorker.getRegistration(FOLDER) : undefined;
-  return registration?.scope === FOLDER ? registration : undefined;
+  return (isUsed ? await navigator.serviceWorker.getRegistrations() : []).find(({ active }) => active?.scriptURL.startsWith(`${WORKER}?`));
 }
 
 /**
@@ -112,13 +112,16 @@ async function subscribe(options) {
  * Returns once the worker is active. It keeps no state, so its settings are in its URL.
  * @param {PushOptions} options
  */
-async function register({ page = location.pathname, text, icon, markdown }) {
+async function register({ page = location.pathname, text, icon, markdown, scope = FOLDER, api, accessToken }) {
   const language = document.documentElement.lang.slice(0, 2).toLowerCase();
   const settings = new URLSearchParams({ page: new URL(page, location.href).href, text: text ?? Object(TEXTS)[language] ?? TEXTS.en });
   settings.set('reports', Object(REPORTS)[language] ?? REPORTS.en);
   if (markdown) settings.set('markdown', '');
   if (icon) settings.set('icon', new URL(icon, location.href).href);
-  const registration = await navigator.serviceWorker.register(`${WORKER}?${settings}`, { scope: FOLDER });
+  if (!accessToken) settings.set('route', routeOf(api).href);
+  const former = await findRegistration();
+  if (former && former.scope !== new URL(scope, location.href).href) await former.unregister();
+  const registration = await navigator.serviceWorker.register(`${WORKER}?${settings}`, { scope });
   while (!registration.active) {
     const worker = registration.installing ?? registration.waiting;
     if (!worker) throw new Error('The service worker could not be installed.');
@@ -127,15 +130,20 @@ async function register({ page = location.pathname, text, icon, markdown }) {
   return registration;
 }
 
+function routeOf(api = new URL('../../api/chat', FOLDER).href) {
+  const url = new URL(api, location.href);
+  url.pathname = `${url.pathname.replace(/\/$/, '')}/push`;
+  return url;
+}
+
 /**
  * @param {PushOptions} options
  * @param {string} method
  * @param {PushSubscription} [subscription]
  */
-async function call({ api = new URL('../../api/chat', FOLDER).href, accessToken }, method, subscription) {
+async function call({ api, accessToken }, method, subscription) {
   const token = await accessToken?.();
-  const url = new URL(api, location.href);
-  url.pathname = `${url.pathname.replace(/\/$/, '')}/push`;
+  const url = routeOf(api);
   const response = await fetch(url, {
     method,
     headers: { 'Content-Type': 'application/json', ...token && { Authorization: `Bearer ${token}` } },

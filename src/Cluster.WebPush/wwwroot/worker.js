@@ -10,6 +10,7 @@ worker.addEventListener('push', event => {
   const push = event.data?.json();
   event.waitUntil(push.reports ? showReports(push.reports) : show(push));
 });
+worker.addEventListener('pushsubscriptionchange', event => event.waitUntil(resubscribe()));
 worker.addEventListener('notificationclick', event => {
   event.notification.close();
   event.waitUntil(openPage(event.notification.data.fragment));
@@ -34,6 +35,16 @@ async function show({ room, kind, seq, at, badge, title, text }) {
   // Safari ignores the tag, and would keep the room's earlier notifications.
   for (const earlier of (await worker.registration.getNotifications({ tag: room })).slice(0, -1)) earlier.close();
   await worker.navigator.setAppBadge?.(badge);
+}
+
+/** The worker has the user's cookie. With an access token, the subscription is renewed at the page's next visit instead. */
+async function resubscribe() {
+  const route = settings.get('route');
+  if (!route) return;
+  const { key } = await (await fetch(route)).json();
+  const subscription = await worker.registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
+  const reply = await fetch(route, { method: 'PUT', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(subscription) });
+  if (!reply.ok) throw new Error(`The new push subscription was rejected with status ${reply.status}.`);
 }
 
 /** @param {number} count A click opens the list, which has the moderator's queue. */

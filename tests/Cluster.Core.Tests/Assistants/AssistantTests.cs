@@ -51,6 +51,8 @@ public sealed class AssistantTests(ITestOutputHelper output)
                 return;
             }
 
+            if (reply.Question == "user: mute")
+                await new TaskCompletionSource().Task;
             await reply.SendAsync(
                 "begun",
                 reply.Question switch
@@ -67,7 +69,7 @@ public sealed class AssistantTests(ITestOutputHelper output)
         });
         await using var net = NetOf(model, options => (options.Calls, options.Silence) = (2, TimeSpan.FromSeconds(4)));
         var rooms = (await net.StartInOrderAsync("one"))[0].Rooms;
-        string[] questions = ["429 once", "429", "early", "length", "stall", "endless"];
+        string[] questions = ["429 once", "429", "early", "length", "stall", "endless", "mute"];
 
         var answers = await Task.WhenAll(
             questions.Select(text => AskAsync(rooms, RoomName.Direct(text, "helper"), text, text))
@@ -81,6 +83,7 @@ public sealed class AssistantTests(ITestOutputHelper output)
                 "Interrupted 5 1",
                 "Interrupted 5 1",
                 "Interrupted 32000 1",
+                "Interrupted 0 1",
             ],
             answers.Zip(questions, (answer, text) =>
                 $"{answer.Stream} {answer.Text.Length} {model.Prompts.Count(prompt => prompt[^1] == $"user: {text}")}"

@@ -77,6 +77,17 @@ public sealed partial class ChangedEventTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_command_of_a_newer_build_is_a_transient_error()
+    {
+        var call = new MemoryRun<int, Extended>(Counting<Extended>()).Call(new Extended(100, 5));
+        var result = new MemoryRun<int, Deposit>(Counting<Deposit>()).Send(call);
+
+        var failure = Assert.Throws<EntityException>(() => EntityApi.Checked(call.Key, result));
+
+        Assert.Equal((true, 0), (failure.IsTransient, result.Seq));
+    }
+
+    [Fact]
     public void An_older_build_reads_a_new_property_until_it_is_used()
     {
         AssertChange<WithOptionalTexts, Deposit>(new(100), null);

@@ -83,6 +83,24 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
     }
 
     [Fact]
+    public async Task Look_ups_are_answered_throughout_an_update_of_the_state_alone()
+    {
+        var ann = await StartAsync();
+        await SendAsync("a", new("") { Keys = ["open"] });
+        var old = Entities;
+
+        Rules = new OtherState();
+        await StartAsync("bob", ann);
+
+        Assert.Equal(["a"], await old.FindAsync("open"));
+        Assert.Equal(["a"], await Entities.FindAsync("open"));
+        await ann.StopAsync();
+        Assert.Equal(["a"], await Entities.FindAsync("open"));
+        await TestCluster.UntilAsync("the keys are rebuilt", () => Count("ac_entity_index WHERE kind <> 'agent'") == 0);
+        Assert.Equal(["a"], await Entities.FindAsync("open"));
+    }
+
+    [Fact]
     public async Task An_unreadable_entity_that_is_deleted_during_a_rebuild_leaves_no_mark()
     {
         await RebuildAsync(meanwhile: () => Entities.DeleteAsync("damaged"));
@@ -369,5 +387,10 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
             Seen.Enqueue(id == "b" ? throw new IOException("locked") : $"{id} deleted");
             return Task.CompletedTask;
         }
+    }
+
+    private sealed class OtherState : Agents, IEntityRules<Agent, Say, Say>
+    {
+        public int StateVersion => 2;
     }
 }

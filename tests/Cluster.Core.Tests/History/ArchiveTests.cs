@@ -327,6 +327,18 @@ public sealed class ArchiveTests : IDisposable
         Assert.Equal([0, 0, 24, 24, 0], pauses);
     }
 
+    [Fact]
+    public void Small_rooms_share_a_rest()
+    {
+        var pace = new ActorCluster.History.ImportPace();
+
+        var pauses = Enumerable
+            .Range(0, 11)
+            .Select(room => pace.PauseAfter(5, 6 * room, TimeSpan.FromMilliseconds(4), default));
+
+        Assert.Equal(2, pauses.Count(pause => pause > TimeSpan.Zero));
+    }
+
     private string Zip(params (string Name, byte[] Content)[] entries)
     {
         using var zip = new ZipArchive(File.Create(_files.PathOf("in.zip")), ZipArchiveMode.Create);

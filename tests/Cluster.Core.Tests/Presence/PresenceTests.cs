@@ -1,11 +1,13 @@
 using ActorCluster.Commands;
 using ActorCluster.Presence;
+using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Rooms;
 using ActorCluster.Tests.Storage;
+using Xunit.Abstractions;
 
 namespace ActorCluster.Tests.Presence;
 
-public sealed class PresenceTests : IDisposable
+public sealed class PresenceTests(ITestOutputHelper output) : IDisposable
 {
     private readonly TestStore _store = new();
 
@@ -58,6 +60,22 @@ public sealed class PresenceTests : IDisposable
         await leaving;
         await UntilAsync(first, "", "zoe"); // The others hear a moment later that it is gone.
         Assert.Equal(users, await presence.OnlineAsync(users));
+    }
+
+    [Fact]
+    public async Task A_user_who_is_connected_when_the_only_node_stops_was_last_seen_then()
+    {
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        node.Get<IChatHost>().Presence.Connected("ann");
+        Assert.Equal(["ann"], await node.Get<IPresence>().OnlineAsync(["ann"]));
+        var before = DateTimeOffset.UtcNow.AddMilliseconds(-1);
+
+        await node.StopAsync();
+
+        node = (await net.StartInOrderAsync("one"))[0];
+        var ann = Assert.Single(await node.Get<IPresence>().OfAsync(["ann"]));
+        Assert.InRange(ann.LastSeen ?? default, before, DateTimeOffset.UtcNow);
     }
 
     [Fact]

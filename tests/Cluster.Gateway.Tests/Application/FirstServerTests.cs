@@ -9,6 +9,7 @@ using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway.Tests;
 
@@ -83,6 +84,26 @@ public sealed class FirstServerTests
 
         Assert.Equal((false, true, true), (apart.Contains("Ann"), apart.Contains("Bob"), together.Contains("Ann")));
         await app.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_clean_start_logs_none_of_Akkas_own_steps_and_all_of_the_applications()
+    {
+        using var folder = new TempFolder();
+        var (builder, log) = (TestApp.Builder(folder), new LogLines());
+        builder.Logging.AddProvider(log);
+        var app = builder.Build();
+
+        await TestApp.RunAsync(app, async () =>
+        {
+            var node = app.Services.GetRequiredService<IGatewayNode>();
+            await Eventually.IsAsync("the node is ready", () => node.Readiness.IsReady, () => $"{node.Readiness}");
+            app.Services.GetRequiredService<Akka.Actor.ActorSystem>()
+                .Log.Log(Akka.Event.LogLevel.InfoLevel, null, "Mine");
+            await Eventually.IsAsync("it is logged", () => log.Any(line => line.Contains("Mine")), () => "");
+
+            Assert.DoesNotContain(log, line => line.StartsWith("[INFO]") && !line.Contains("Mine"));
+        });
     }
 
     [Fact]

@@ -56,6 +56,28 @@ public abstract class ReportTests(ReportApp app)
     }
 
     [Fact]
+    public async Task Many_reports_of_one_message_do_not_bury_the_others()
+    {
+        await app.JoinAsync("square", "warden", "troll", "pat");
+        await using var warden = await app.ConnectAsync("warden");
+        await using var pat = await app.ConnectAsync("pat");
+        var first = await pat.Reports.ReportMessageAsync(
+            "square",
+            await app.SayAsync("square", "troll", "One"),
+            "Spam"
+        );
+        var seq = await app.SayAsync("square", "troll", "Two");
+        for (var reason = 0; reason < 8; reason++)
+            await pat.Reports.ReportMessageAsync("square", seq, $"Reason {reason}");
+
+        var queue = (await warden.Reports.ListOpenAsync("square")).Reports;
+
+        Assert.Equal([8, 8, 8, 8, 8, 1], queue.Select(report => report.Count));
+        await warden.Reports.DecideAsync(queue[0].Id, new());
+        Assert.Equal(first, Assert.Single((await warden.Reports.ListOpenAsync("square")).Reports).Id);
+    }
+
+    [Fact]
     public async Task A_removal_covers_its_period_in_the_rooms_that_its_moderator_moderates()
     {
         var conversation = RoomName.Direct("spammer", "vic");

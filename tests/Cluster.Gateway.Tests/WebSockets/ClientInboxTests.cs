@@ -72,6 +72,10 @@ public sealed class ClientInboxTests : IDisposable
         await ann.Client.JoinAsync("annex", Cancel);
         await outbox.RetryAsync(key);
         Assert.Single(await DrainAsync(outbox));
+
+        var deep = System.Text.Json.JsonElement.Parse(new string('[', 63) + new string(']', 63));
+        await outbox.SendAsync(new("annex", "") { Type = "deep", Data = deep });
+        Assert.Equal(ErrorCodes.DataTooDeep, (await DrainAsync(outbox))[^1].Code);
     }
 
     [Fact]

@@ -43,5 +43,7 @@ internal sealed class OutboxList(IOutboxStore store, string user, OutboxEntry[] 
     }
 }
 
+// Data that is too deep must reach the server's rejection, which names the limit.
+[JsonSourceGenerationOptions(MaxDepth = 1_000)]
 [JsonSerializable(typeof(OutboxEntry[]))]
 internal sealed partial class OutboxJson : JsonSerializerContext;

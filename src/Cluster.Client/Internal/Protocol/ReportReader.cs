@@ -19,6 +19,7 @@ internal static class ReportReader
             )
             {
                 Title = TextOf(report, "title"),
+                Count = report.TryGetProperty("count", out var count) ? count.GetInt32() : 1,
                 Message = ItemOf(report),
             },
         ];

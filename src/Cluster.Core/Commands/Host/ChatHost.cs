@@ -43,9 +43,16 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         Search = new MessageSearch(journal);
         Rooms = Entities.Regions.Add(
             ChatRoomRegion.Has,
-            new EntityRegion("WithChatRooms()") { ShardOf = ChatRoomRegion.ShardOf }
+            new EntityRegion("WithChatRooms()")
+            {
+                ShardOf = ChatRoomRegion.ShardOf,
+                Describe = key => RoomKey.Describe(key),
+            }
         );
-        Conferences = Entities.Regions.Add(ConferenceKey.Is, new EntityRegion("WithConferences()"));
+        Conferences = Entities.Regions.Add(
+            ConferenceKey.Is,
+            new EntityRegion("WithConferences()") { Describe = key => RoomKey.Describe(key) }
+        );
         ActorSetup = new RoomActorSetup(journal)
         {
             Entities = Entities.Setup,

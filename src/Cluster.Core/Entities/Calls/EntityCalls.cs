@@ -127,7 +127,9 @@ internal sealed class EntityCalls(
     }
 
     private static string Consequence(PendingCall call) =>
-        call.Message is JsonQuery ? "" : "; the call may have taken effect";
+        call.Message is (EntityRequest and not EntityCall) or Presence.PresenceLookup
+            ? ""
+            : "; the call may have taken effect";
 
     private long GiveUpAtMs() => NowMs + (long)limits.AskTimeout.TotalMilliseconds;
 
@@ -251,6 +253,6 @@ internal sealed class EntityCalls(
             return (CallFailure.Unavailable, missingHosts);
         if (node.State == HostState.StoreUnavailable)
             return (CallFailure.StoreUnavailable, "The database is unavailable.");
-        return (CallFailure.Timeout, $"{NameOf(call)} did not reply.");
+        return (CallFailure.Timeout, $"There was no reply from {NameOf(call)}.");
     }
 }

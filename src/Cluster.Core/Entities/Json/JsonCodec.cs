@@ -118,8 +118,10 @@ internal class JsonCodec
     /// <exception cref="InvalidDataException">The type has changed, so that the value would be misread.</exception>
     public void RequireUnchanged(NamedJson stored)
     {
-        if (FindChange(stored) is { } change)
-            throw ChangedError(stored, change);
+        if (FindChange(stored) is not { } change)
+            return;
+        var error = ChangedError(stored, change);
+        throw change.IsAddition ? new InvalidDataException($"{error.Message} {JsonResult.AwaitsUpdate}") : error;
     }
 
     /// <summary>

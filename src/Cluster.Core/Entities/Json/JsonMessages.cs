@@ -55,6 +55,9 @@ internal sealed record JsonResult(long Seq) : ISized
     /// <summary>The rejection of each command to a deleted entity.</summary>
     public const string Deleted = "Deleted";
 
+    /// <summary>The end of each <see cref="Error"/> that a rolling update ends. Nodes of all releases send it.</summary>
+    public const string AwaitsUpdate = "Retry once all nodes are updated.";
+
     /// <inheritdoc cref="Decision{TEvent}.Rejection" />
     public string? Rejection { get; init; }
 

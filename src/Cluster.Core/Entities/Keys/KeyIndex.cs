@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -11,12 +12,14 @@ namespace ActorCluster.Entities;
 /// <remarks>
 /// The kind's row in <see cref="KeyTable.Indexes"/> names the version of the keys. They are complete once the rebuild's
 /// <c>position</c> in the journal has reached its <c>target</c>. A host with another version deletes the row.
+/// If only the state's version differs, the stored keys stay valid meanwhile. A second row, <see cref="Interim"/>, says
+/// so.
 /// </remarks>
 /// <param name="node">This node.</param>
 /// <param name="host">The node's services for entities.</param>
 /// <param name="kind">The kind.</param>
 /// <param name="role">The role of the members that host the kind.</param>
-internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind, string role) : IPreparationStep
+internal sealed partial class KeyIndex(NodeState node, EntityHost host, EntityKind kind, string role) : IPreparationStep
 {
     private const string CapabilityPrefix = "actorcluster:keys:";
 
@@ -26,12 +29,14 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
 
     /// <summary>Gives no row while the keys are incomplete, and one with a null if nothing is found.</summary>
     private readonly string _findSql = $"""
-        SELECT k.id FROM {node.Store.Table(KeyTable.Indexes)} i
+        SELECT k.id FROM (
+            SELECT 1 FROM {node.Store.Table(KeyTable.Indexes)}
+            WHERE (kind = @kind AND version = @version AND position >= target) OR (kind = @interim AND version = @rules)
+            LIMIT 1) i
         LEFT JOIN (
             SELECT id FROM {node.Store.Table(KeyTable.Keys)}
             WHERE name = @key AND kind = @kind AND id > @after
             ORDER BY id LIMIT @limit) k ON TRUE
-        WHERE i.kind = @kind AND i.version = @version AND i.position >= i.target
         ORDER BY k.id
         """;
 
@@ -58,6 +63,12 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
             ("version", kind.KeysVersion)
         );
 
+    /// <summary>The statement for the end of a rebuild.</summary>
+    public StoreStatement EndInterim => new($"DELETE FROM {_indexes} WHERE kind = @interim", ("interim", Interim));
+
+    /// <summary>No kind can have this name.</summary>
+    private string Interim => $"{kind.Name}/interim";
+
     private string Newest => JournalPositions.Newest(node.Store, TemporaryRows.IdPrefix);
 
     public static string BeingRebuilt(string kind) => $"The keys of the kind '{kind}' are being rebuilt. Retry later.";
@@ -66,18 +77,23 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
     /// <exception cref="CallFailedException">The database is unavailable, or the keys are incomplete.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(string key, string after, int limit, CancellationToken cancel)
     {
-        var find = new StoreStatement(
-            _findSql,
-            ("key", key),
-            ("kind", kind.Name),
-            ("after", after),
-            ("limit", limit),
-            ("version", kind.KeysVersion)
-        );
         for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(s_askAgainAfter, cancel).ConfigureAwait(false))
         {
             var obstacle = FindObstacle();
-            if (obstacle is null && await ReadAsync(find).WaitAsync(cancel).ConfigureAwait(false) is { Count: > 0 } ids)
+            var find = new StoreStatement(
+                _findSql,
+                ("key", key),
+                ("kind", kind.Name),
+                ("after", after),
+                ("limit", limit),
+                ("version", obstacle is null ? kind.KeysVersion : ""),
+                ("interim", Interim),
+                ("rules", RulesOf(kind.KeysVersion))
+            );
+            if (
+                node.Membership is not null
+                && await ReadAsync(find).WaitAsync(cancel).ConfigureAwait(false) is { Count: > 0 } ids
+            )
                 return [.. ids.OfType<string>()];
             if (Stopwatch.GetElapsedTime(began) > host.Limits.AskTimeout)
                 throw new CallFailedException(CallFailure.Unavailable, obstacle ?? BeingRebuilt(kind.Name));
@@ -91,6 +107,7 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {
         await db.RunAllAsync([new KeyTable(node.Store).RecordOwners(kind)]).ConfigureAwait(false);
+        await UpdateInterimAsync(db).ConfigureAwait(false);
         await db.RunAsync(
                 $"DELETE FROM {_indexes} WHERE kind = @kind AND (version <> @version OR {MayBeStale(node.Store)})",
                 ("kind", kind.Name),
@@ -114,6 +131,36 @@ internal sealed class KeyIndex(NodeState node, EntityHost host, EntityKind kind,
                     AND {store.Sql.Position}(roles, '{KindHosts.Prefix}' || kind || ':') > 0
                 ORDER BY place DESC, 1 LIMIT 1), 0)
             """;
+
+    /// <summary>Returns a version of keys without the version of the state.</summary>
+    private static string RulesOf(string version) => StateVersion().Replace(version, "");
+
+    [GeneratedRegex(@"\.-?\d+")]
+    private static partial Regex StateVersion();
+
+    private async Task UpdateInterimAsync(StoreSession db)
+    {
+        (string, object?)[] values = [("interim", Interim), ("rules", RulesOf(kind.KeysVersion))];
+        await db.RunAsync($"DELETE FROM {_indexes} WHERE kind = @interim AND version <> @rules", values)
+            .ConfigureAwait(false);
+        var complete = await db.ScalarAsync(
+                $"""
+                SELECT version FROM {_indexes}
+                WHERE kind = @kind AND position >= target AND NOT ({MayBeStale(node.Store)})
+                """,
+                ("kind", kind.Name)
+            )
+            .ConfigureAwait(false);
+        if (complete is string version && version != kind.KeysVersion && RulesOf(version) == RulesOf(kind.KeysVersion))
+            await db.RunAsync(
+                    $"""
+                    INSERT INTO {_indexes}(kind, version, position, target) VALUES(@interim, @rules, 0, 0)
+                    ON CONFLICT DO NOTHING
+                    """,
+                    values
+                )
+                .ConfigureAwait(false);
+    }
 
     private string? FindObstacle()
     {

@@ -56,7 +56,7 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
     private string? WarningOf(string? other, Progress? progress)
     {
         if (other is not null)
-            return $"Entities of the kind {kind.Name} cannot be found while node {other} has other keys.";
+            return $"Entities of the kind {kind.Name} may not be found while node {other} has other keys.";
         return progress is { Unreadable: > 0 } && progress.Position >= progress.Target
             ? $"The keys of {progress.Unreadable} of the entities of the kind {kind.Name} could not be rebuilt, so "
                 + "look-ups, exports and erasures may miss them. The log names them (event 2372). "
@@ -103,18 +103,21 @@ internal sealed partial class KeyRebuild(EntityKind kind, KeyIndex index, Journa
         using var longReplay = new SemaphoreSlim(1);
         var replacements = await Task.WhenAll(ids.Select(id => KeysOfAsync(id, longReplay, stop)))
             .ConfigureAwait(false);
+        var reached = found.Count == EntitiesPerStep ? found[^1].Position : upTo;
+        StoreStatement[] end = reached >= progress.Target ? [index.EndInterim] : [];
         var advance = new StoreStatement(
             $"""
             UPDATE {_indexes} SET position = @reached
             WHERE kind = @kind AND version = @version AND position = @after AND target = @target
             """,
-            ("reached", found.Count == EntitiesPerStep ? found[^1].Position : upTo),
+            ("reached", reached),
             ("kind", kind.Name),
             ("version", progress.Version),
             ("after", progress.Position),
             ("target", progress.Target)
         );
-        await WriteAsync([.. replacements.SelectMany(statements => statements), advance], stop).ConfigureAwait(false);
+        await WriteAsync([.. replacements.SelectMany(statements => statements), advance, .. end], stop)
+            .ConfigureAwait(false);
     }
 
     /// <summary>Returns the statements that write an entity's keys, or mark it as unreadable.</summary>

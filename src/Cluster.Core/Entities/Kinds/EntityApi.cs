@@ -55,5 +55,10 @@ internal static class EntityApi
     public static JsonResult Checked(string key, JsonResult result, Exception? cause = null) =>
         result.Error is null
             ? result
-            : throw new EntityException($"Entity {EntityKind.Describe(key)}: {result.Error}", false, false, cause);
+            : throw new EntityException(
+                $"Entity {EntityKind.Describe(key)}: {result.Error}",
+                mayHaveTakenEffect: false,
+                isTransient: result.Error.EndsWith(JsonResult.AwaitsUpdate, StringComparison.Ordinal),
+                cause
+            );
 }

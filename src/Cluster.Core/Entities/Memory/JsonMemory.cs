@@ -178,7 +178,7 @@ internal sealed class JsonMemory<TState, TCommand, TEvent>(EntityKind<TState, TC
             var command = kind.Commands.Read(call.Command)
                 ?? throw new InvalidDataException(
                     $"The node that hosts the entity does not know the command '{call.Command.Name}'. "
-                        + "Retry once all nodes are updated."
+                        + JsonResult.AwaitsUpdate
                 );
             kind.Commands.RequireUnchanged(call.Command, command);
             return Decide(command, call, nowUnixMs);

@@ -3,17 +3,20 @@ namespace ActorCluster.History;
 /// <summary>Slows an import down while others write to the journal. Pure.</summary>
 internal sealed class ImportPace
 {
-    /// <summary>While others write, the import rests this many times as long as it commits.</summary>
+    /// <summary>While others write, the import rests this many times as long as a full commit takes.</summary>
     private const int RestFactor = 6;
+
+    private const int SharedEventsMax = 25;
 
     private static readonly TimeSpan s_quietAfter = TimeSpan.FromSeconds(5);
 
     private long? _expectedPosition;
     private TimeSpan _quietFrom;
     private bool _isShared;
+    private int _rowsSincePause;
 
     /// <summary>The size of the next commit. On SQLite, live messages wait for it.</summary>
-    public int EventsMax => _isShared ? 25 : 2_000;
+    public int EventsMax => _isShared ? SharedEventsMax : 2_000;
 
     /// <summary>Returns the pause after a commit.</summary>
     /// <param name="rows">The rows that it has added to the journal.</param>
@@ -26,6 +29,14 @@ internal sealed class ImportPace
             _quietFrom = now + s_quietAfter;
         _expectedPosition = position;
         _isShared = now < _quietFrom;
-        return _isShared ? RestFactor * took : TimeSpan.Zero;
+        if (!_isShared)
+            return TimeSpan.Zero;
+
+        // Small rooms share a pause. The reads between their commits leave the database to others.
+        _rowsSincePause += Math.Max(rows, 1);
+        if (_rowsSincePause < SharedEventsMax)
+            return TimeSpan.Zero;
+        _rowsSincePause = 0;
+        return RestFactor * took;
     }
 }

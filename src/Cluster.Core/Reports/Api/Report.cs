@@ -21,6 +21,11 @@ public sealed record Report(long Id, DateTimeOffset At, string Room, string User
     /// </summary>
     public RoomEntry? Message => Item is null ? null : RoomEntry.From(Item);
 
+    /// <summary>
+    /// In a queue, how many open reports the same text of this message has, or this member. It lists the first five.
+    /// </summary>
+    public int Count { get; init; } = 1;
+
     /// <summary>Null while the report is open.</summary>
     public ReportDecision? Decision { get; init; }
 

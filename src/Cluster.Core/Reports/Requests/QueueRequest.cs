@@ -5,7 +5,7 @@ namespace ActorCluster.Reports;
 
 /// <summary>A page of a queue.</summary>
 /// <param name="Reports">The reports, the newest first.</param>
-/// <param name="Count">How many the whole queue has.</param>
+/// <param name="Count">How many messages and members the whole queue is about.</param>
 /// <param name="HasMore">Whether older ones follow.</param>
 internal sealed record QueuePage(IReadOnlyList<Report> Reports, long Count, bool HasMore)
 {

@@ -26,7 +26,7 @@ export function guarded(use, ifFailed) {
 export const defaultStorage = () => guarded(() => globalThis.window?.localStorage ?? null, null);
 
 /**
- * @param {'message' | 'draft' | 'page' | 'visits' | 'decisions'} kind
+ * @param {'message' | 'draft' | 'page' | 'visits' | 'decisions' | 'unopened'} kind
  * @param {(string | undefined)[]} path The user and the scope, as far as they are given.
  */
 export const prefixOf = (kind, ...path) => [`actor-cluster ${kind}`, ...path.filter(part => part !== undefined), ''].join('\n');

@@ -1,10 +1,10 @@
 // Draws what the room shows of a thread: its summary under the first message, and the short line of replies that concern the user.
 
 import { isAnswerInRoom } from '../store/arrangement.js';
+import { markUnopened, unopenedIn } from '../store/unopened.js';
 import { button, element, isolated } from './dom.js';
 import { avatarOf, icon } from './icons.js';
 import { excerptOf } from './text.js';
-import { markUnopened, unopenedIn } from './unopened.js';
 
 /** @import { Item } from '../actor-cluster-client.js' */
 /** @import { LineContext } from './lines.js' */
@@ -21,7 +21,7 @@ const AVATARS_MAX = 4;
 export function summariesOf(items, threads, { conversation, keepsThreadsApart, nameOf, words: { t, listOf } }) {
   const drafts = new Set(conversation.connection.store.drafts.threadsOf(conversation.room));
   const answers = new Set(keepsThreadsApart ? items.filter(isAnswerInRoom).map(({ seq }) => seq) : []);
-  const unopened = keepsThreadsApart ? unopenedIn(conversation) : [];
+  const unopened = keepsThreadsApart ? unopenedIn(conversation.connection.store, conversation.room) : [];
   /** @type {Map<number, Summary>} */
   const summaries = new Map();
   for (const [root, thread] of threads) {

@@ -4,7 +4,7 @@ import { button, element, isComposing, isTouchScreen, setText } from './dom.js';
 import { iconButton } from './icons.js';
 import { Pane } from './pane.js';
 import { positionAfter } from '../store/read-position.js';
-import { markUnopened } from './unopened.js';
+import { markUnopened } from '../store/unopened.js';
 
 /** @import { Conversation } from '../store/conversation.js' */
 

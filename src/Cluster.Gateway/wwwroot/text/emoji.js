@@ -64,6 +64,18 @@ export const withEmoji = text => text.replace(CODE, (typed, code) => {
 });
 
 /**
+ * Returns a text with its emoji as characters and, if it has any, also as short codes.
+ * @param {string} text
+ */
+export async function spellingsOf(text) {
+  if (!/\p{Extended_Pictographic}|\p{Regional_Indicator}/u.test(text) && text.search(CODE) < 0) return [text];
+  const plain = (/** @type {string} */ emoji) => emoji.replaceAll('\ufe0f', '');
+  const codes = new Map((await loadEmoji('en')).map(({ emoji, codes: [code] }) => [plain(emoji), `:${code}:`]));
+  const coded = Array.from(new Intl.Segmenter().segment(text), ({ segment }) => codes.get(plain(segment)) ?? segment).join('');
+  return [...new Set([withEmoji(text), coded])];
+}
+
+/**
  * Returns the emoji whose code is what was typed, then those whose code begins with it, and then those that have such words.
  * @param {Emoji[]} all
  * @param {string} typed

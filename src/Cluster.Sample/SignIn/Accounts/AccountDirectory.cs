@@ -29,9 +29,12 @@ internal sealed class AccountDirectory(
     {
         if (AcceptsAnyName(caller))
             return name;
-        var accounts = await ReadNamesAsync(
-            $"SELECT name FROM {_accounts} WHERE skeleton = @skeleton",
-            ("skeleton", Skeleton.Of(name))
+        var accounts = await store.Reader.ReadAsync(
+            new($"SELECT name FROM {_accounts} WHERE skeleton = @skeleton", ("skeleton", Skeleton.Of(name)))
+            {
+                Abandoned = cancel,
+            },
+            row => row.GetString(0)
         );
         // A name that starts with '@' belongs to a user of the authenticating proxy, who has no account.
         if (accounts.Contains(name) || (options.Proxy.Header.Length > 0 && name.StartsWith('@')))
@@ -51,7 +54,7 @@ internal sealed class AccountDirectory(
     {
         var sql = store.Address.Sql;
         var accounts = await ReadProfilesAsync(
-            new(sql.Among("a.name", "ids"), ("ids", sql.List(ids))) { IsLookup = true }
+            new(sql.Among("a.name", "ids"), ("ids", sql.List(ids))) { IsLookup = true, Abandoned = cancel }
         );
         var others = ids.Except(accounts.Select(profile => profile.Id))
             .Where(id => AcceptsAnyName(caller) || (options.Proxy.Header.Length > 0 && id.StartsWith('@')))
@@ -73,7 +76,7 @@ internal sealed class AccountDirectory(
     {
         var (condition, values) = profileRepository.BuildSearchCondition(text);
         var where = $"{condition} AND coalesce(p.is_locked, 0) = 0 ORDER BY length(a.skeleton), a.name LIMIT @limit";
-        return await ReadProfilesAsync(new(where, [.. values, ("limit", limit)]));
+        return await ReadProfilesAsync(new(where, [.. values, ("limit", limit)]) { Abandoned = cancel });
     }
 
     /// <summary>
@@ -106,7 +109,4 @@ internal sealed class AccountDirectory(
                 IsAmbiguous = row.GetInt32(3) != 0,
             }
         );
-
-    private Task<List<string>> ReadNamesAsync(string sql, params (string Name, object Value)[] values) =>
-        store.Reader.ReadAsync(new StoreStatement(sql, values), row => row.GetString(0));
 }

@@ -25,9 +25,13 @@ export const field = id => byId(id, HTMLInputElement);
  */
 export function onUse(id, action) {
   const target = byId(id, HTMLElement);
-  target.addEventListener(target instanceof HTMLFormElement ? 'submit' : 'click', event => {
+  let isSubmitting = false;
+  target.addEventListener(target instanceof HTMLFormElement ? 'submit' : 'click', async event => {
     event.preventDefault();
-    attempt(action);
+    if (isSubmitting) return;
+    isSubmitting = target instanceof HTMLFormElement;
+    await attempt(action);
+    isSubmitting = false;
   });
 }
 

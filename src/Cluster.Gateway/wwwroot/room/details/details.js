@@ -30,6 +30,7 @@ export class Details {
   #choice;
   #title;
   #whom;
+  #hint = element('span', { class: 'aside hint', role: 'status' });
   #fields = {
     title: element('input', { id: 'new-title', maxlength: '100', autocomplete: 'off' }),
     topic: element('input', { id: 'new-topic', maxlength: '1000', autocomplete: 'off' }),
@@ -55,7 +56,7 @@ export class Details {
     const parts = this.#parts = {
       bans,
       invite: element('form', { id: 'invite' }, ...labelled(t('Invite somebody'), whom),
-        element('button', { value: 'invite', class: 'primary' }, t('Invite')), bans),
+        element('button', { value: 'invite', class: 'primary' }, t('Invite')), bans, this.#hint),
       naming: element('form', { id: 'naming' }, ...labelled(t('Title'), this.#fields.title), ...labelled(t('Topic'), this.#fields.topic),
         element('button', { class: 'plain' }, t('Change'))),
       block: button('', () => act(() => acts.block(!this.#isBlocked)), { id: 'block', class: 'plain danger' }),
@@ -75,7 +76,7 @@ export class Details {
     this.node.addEventListener('submit', event => {
       event.preventDefault();
       if (event.target === parts.naming) this.#rename();
-      else if (act(() => acts.do('invite', { whom: conversation.profiles.userNamed(this.#whom()) }))) whom.value = '';
+      else if (this.#invite(conversation.profiles.userNamed(this.#whom()))) whom.value = '';
     });
     this.#members.show(conversation);
   }
@@ -125,6 +126,14 @@ export class Details {
   get #isBlocked() {
     const { kind, room, connection } = this.#context.conversation;
     return kind === 'direct' && connection.list.isBlocked(addressOf(room).name);
+  }
+
+  /** @param {string} whom Returns whether the invitation was queued. */
+  #invite(whom) {
+    const { conversation, act, nameOf, words: { t } } = this.#context;
+    const isMember = this.#members.has(whom);
+    setText(this.#hint, isMember ? t('{name} is already in this room.', { name: nameOf(whom) }) : '');
+    return !isMember && act(() => conversation.acts.do('invite', { whom })) !== null;
   }
 
   /** Sending a field that the user has not changed could undo another user's change. */

@@ -39,6 +39,9 @@ export class Members {
     this.reload();
   }
 
+  /** @param {string} user */
+  has(user) { return this.#members.some(member => member.role && member.user === user); }
+
   /** @param {string} user Returns whether others would stay, with nobody who could become their owner. */
   lacksHeirOf(user) {
     const others = this.#members.filter(member => member.role && member.user !== user);

@@ -10,7 +10,7 @@
  */
 export async function showCard(title, { body, room: tag, seq, fragment }, open) {
   const registrations = await navigator.serviceWorker?.getRegistrations() ?? [];
-  const worker = registrations.find(({ scope, active }) => active && scope.endsWith('/ActorCluster.WebPush/'));
+  const worker = registrations.find(({ active }) => /\/worker\.js\?page=.*&reports=/.test(active?.scriptURL ?? ''));
   if (!worker) return Object.assign(new Notification(title, Object({ body, tag, renotify: true })), { onclick: open });
   const shown = async () => (await worker.getNotifications({ tag })).filter(({ data }) => data?.seq === seq);
   if ((await shown()).length === 0) await worker.showNotification(title, Object({ body, tag, renotify: true, data: { fragment, seq } }));

@@ -1,4 +1,4 @@
-// Finds messages in all of the user's rooms: by their words, or those that mention the user.
+// Finds messages in all of the user's rooms: by their words, those that mention the user, or the replies in their threads.
 
 import { labelOf } from '../../store/membership.js';
 import { button, element, isComposing, isolated } from '../dom.js';
@@ -6,9 +6,10 @@ import { iconButton } from '../icons.js';
 import { byArrows } from '../keys.js';
 import { completePerson } from '../suggestions.js';
 import { unformatted } from '../text.js';
+import { mentionsQuery, threadsQuery, wordsQuery } from './queries.js';
 
-/** @import { Item, SearchPage } from '../../actor-cluster-client.js' */
-/** @typedef {{ask: (before?: number) => Promise<SearchPage>, text: string}} Query Its text is empty for mentions. */
+/** @import { Item } from '../../actor-cluster-client.js' */
+/** @import { Found, Page, Query } from './queries.js' */
 /**
  * @typedef {object} SearchListener
  * @property {(isShown: boolean) => void} shown The results take the place of the rooms.
@@ -17,7 +18,6 @@ import { unformatted } from '../text.js';
  * @property {(error: unknown) => void} failed
  */
 
-const FOUND_MAX = 50;
 const EMPTY_PAGES_MAX = 20;
 const LISTED_MAX = 1000;
 const REVISE_AFTER_MS = 1000;
@@ -31,6 +31,7 @@ export class Search {
   #form;
   #input;
   #mentions;
+  #threads;
   #filters;
   #facts = element('p', { id: 'found-facts', class: 'aside', role: 'status' });
   #list;
@@ -38,7 +39,7 @@ export class Search {
   #stop;
   /** @type {Query | null} */
   #query = null;
-  /** @type {SearchPage['found']} */
+  /** @type {Found[]} */
   #listed = [];
   #before = 0;
   #turn = 0;
@@ -60,12 +61,15 @@ export class Search {
     this.#listener = listener;
     this.#input = element('input',
       { id: 'wanted', type: 'search', maxlength: '100', autocomplete: 'off', placeholder: label, 'aria-label': label });
-    this.#mentions = iconButton('at-sign', t('Mentions'), () => this.#toggleMentions(), { id: 'mentions', 'aria-pressed': 'false' });
+    const off = { 'aria-pressed': 'false' };
+    this.#mentions = iconButton('at-sign', t('Mentions'), () => this.#toggle(mentionsQuery(store)), { id: 'mentions', ...off });
+    this.#threads = iconButton('message-square', t('Your threads'), () => this.#toggle(threadsQuery(store)), { id: 'threads', ...off });
     this.#filters = element('details', { id: 'filters', hidden: '' }, element('summary', {}, t('Filters')),
       element('label', { class: 'in-room' }, here, t('Only in the open room')),
       labelled(t('Written by'), author), labelled(t('From'), since), labelled(t('Until'), until));
     this.#form = element('form', { role: 'search' },
-      element('div', { class: 'field' }, this.#input, this.#mentions), this.#filters, element('button', { hidden: '' }, label));
+      element('div', { class: 'field' }, this.#input, this.#mentions, this.#threads),
+      this.#filters, element('button', { hidden: '' }, label));
     this.#list = element('ul', { id: 'found', hidden: '', 'aria-label': t('Messages found') });
     this.#more = button(t('Show more'), () => this.#find(this.#query, this.#before), { class: 'plain', hidden: '' });
     this.node = element('div', { part: 'search', class: 'search' }, this.#form, this.#facts, this.#list, this.#more);
@@ -76,9 +80,8 @@ export class Search {
       const text = this.#input.value.trim();
       const timeOf = (/** @type {HTMLInputElement} */ { value }, time = '00:00') => (value ? new Date(`${value}T${time}`) : undefined);
       const room = (here.checked && listener.current()) || undefined;
-      const options =
-        { room, author: authorOf() || undefined, since: timeOf(since), until: timeOf(until, '23:59:59.999'), limit: FOUND_MAX };
-      if (text) this.#find({ text, ask: before => store.connection.client.search(text, { ...options, before }) });
+      const options = { room, author: authorOf() || undefined, since: timeOf(since), until: timeOf(until, '23:59:59.999') };
+      if (text) this.#find(wordsQuery(store, text, options));
       else this.end();
     };
     this.#form.addEventListener('submit', begin);
@@ -115,10 +118,11 @@ export class Search {
     this.#show(null);
   }
 
-  #toggleMentions() {
-    const wasShown = this.#query?.text === '';
+  /** @param {Query} query */
+  #toggle(query) {
+    const wasShown = this.#query?.kind === query.kind;
     this.end();
-    if (!wasShown) this.#find({ text: '', ask: before => this.#store.connection.client.mentions({ before, limit: FOUND_MAX }) });
+    if (!wasShown) this.#find(query);
   }
 
   /** @param {string} room */
@@ -154,7 +158,7 @@ export class Search {
 
   /**
    * @param {Query} query
-   * @param {SearchPage} page
+   * @param {Page} page
    * @param {boolean} continues
    */
   #add(query, { found: all, before, partial }, continues) {
@@ -162,12 +166,13 @@ export class Search {
     const found = all.filter(({ item }) => !this.#store.connection.list.conceals(item.user));
     this.#show(query);
     if (!continues) this.#list.replaceChildren();
-    this.#list.append(...found.map(({ room, item }) => this.#entryOf(room, item, query.text)));
+    this.#list.append(...found.map(one => this.#entryOf(one, query.text)));
     const { length: count } = this.#listed = [...continues ? this.#listed : [], ...found];
     this.#stop();
     this.#before = before;
     this.#more.hidden = !before || count >= LISTED_MAX;
-    this.#facts.textContent = count === 0 ? t('Nothing was found.') : t('{count} message|{count} messages', { count });
+    this.#facts.textContent = count === 0 ? t('Nothing was found.')
+      : query.kind === 'threads' ? t('{count} thread|{count} threads', { count }) : t('{count} message|{count} messages', { count });
     if (partial || (count === 0 && before)) this.#facts.append(` ${t('(Older messages were not searched.)')}`);
   }
 
@@ -177,23 +182,28 @@ export class Search {
     this.#list.hidden = !query;
     this.#facts.textContent = '';
     this.#filters.hidden = !query?.text;
-    this.#mentions.ariaPressed = `${query?.text === ''}`;
+    this.#mentions.ariaPressed = `${query?.kind === 'mentions'}`;
+    this.#threads.ariaPressed = `${query?.kind === 'threads'}`;
     this.#more.hidden = true;
     this.node.classList.toggle('has-results', query !== null);
     this.#listener.shown(query !== null);
   }
 
   /**
-   * @param {string} room
-   * @param {import('../../actor-cluster-client.js').Message} message
+   * @param {Found} found
    * @param {string} wanted
    */
-  #entryOf(room, { seq, user, at, text, files }, wanted) {
+  #entryOf({ room, item: { seq, user, at, text, files }, isNew }, wanted) {
     const words = this.#words;
     const { list, profiles } = this.#store.connection;
     const where = element('span', { class: 'aside' }, isolated(labelOf(list.entryOf(room), profiles, words)), ' · ',
       isolated(profiles.nameOf(user, words)), ` · ${words.formats.short.format(at)}`);
-    const choice = button(where, () => this.#listener.open(room, seq));
+    const mark = element('span', { part: 'new', class: 'mark' }, words.t('New'));
+    const choice = button(where, () => {
+      mark.remove();
+      this.#listener.open(room, seq);
+    });
+    if (isNew) choice.append(' ', mark);
     if (text) choice.append(partOf(unformatted(text, true), wanted));
     if (files.length > 0) choice.append(partOf(files.map(file => file.name.normalize()).join(', '), wanted)); // They are searched too.
     return element('li', {}, choice);

@@ -116,8 +116,9 @@ function textOf(outcome, { connection: { profiles } }, words) {
   if (report && upheld) return t('reports: A moderator has acted on your report of {name}.', values);
   if (report) return t('reports: A moderator has checked your report of {name}, and took no action.', values);
   return [
-    remove ? t('reports: A moderator has deleted your messages.')
-      : outcome.delete && `${t('reports: A moderator has deleted your message in {room}.', values)} ${item?.text ? `“${item.text}”` : ''}`,
+    remove ? t('reports: Your messages in {room} and in its moderator’s other rooms were deleted.', values)
+      : outcome.delete
+        && `${t('reports: A report of your message in {room} was upheld. It is deleted.', values)} ${item?.text ? `“${item.text}”` : ''}`,
     ban && (remove ? t('reports: You are banned from the rooms concerned.') : t('reports: You are banned from {room}.', values)),
     reason && t('reports: Reason: {reason}', { reason }),
   ].filter(Boolean).join(' ');

@@ -37,7 +37,8 @@ export function showReportForm(opener, { conversation: { client, room, connectio
       await client.report(room, seq ? { seq, reason } : { whom, reason });
       if (block.input.checked) act(() => connection.store.actsIn(directRoom(whom)).block(true));
       const close = button(t('Close'), () => dialog.close(), { class: 'primary' });
-      form.replaceChildren(element('p', { role: 'status' }, t('reports: Thank you. You will be told when it has been decided.')),
+      form.replaceChildren(element('p', { role: 'status' },
+        t('reports: Thank you. You will be told the decision, unless the account is deleted first.')),
         element('div', { class: 'choices' }, close));
       close.focus();
     } catch (error) {

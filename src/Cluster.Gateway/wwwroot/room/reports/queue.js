@@ -49,6 +49,8 @@ export class Queue {
       this.#cards.set(key, card);
       card.reasons.replaceChildren(...group.map(({ reporter, reason }) =>
         element('li', {}, isolated(reporter ? this.#nameOf(reporter) : this.#words.t('Deleted account')), ': ', isolated(reason))));
+      const count = (group[0].count ?? 1) - group.length;
+      if (count > 0) card.reasons.append(element('li', { class: 'aside' }, this.#words.t('reports: Further reports: {count}', { count })));
     }
     if (groups.size === 0) setText(this.#note, this.#words.t('reports: There are no open reports.'));
     else if (this.#note.textContent === this.#words.t('reports: There are no open reports.')) setText(this.#note, '');

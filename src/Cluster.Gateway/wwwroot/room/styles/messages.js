@@ -53,7 +53,8 @@ progress { width: 6em; accent-color: var(--_accent); }
 .level1 { font-size: 1.3em; }
 .level2 { font-size: 1.18em; }
 .level3 { font-size: 1.08em; }
-.table { overflow-x: auto; }
+.table { overflow-x: auto; animation: more-beyond linear; animation-timeline: scroll(self inline); }
+@keyframes more-beyond { 0%, 97% { mask-image: linear-gradient(to right, #000 calc(100% - 2.5em), transparent); } }
 .table table { width: max-content; border-collapse: collapse; font-size: .93em; overflow-wrap: normal; }
 .table :is(th, td) { max-width: 16em; padding: .3em .6em; text-align: start; vertical-align: top; border: 1px solid #8886; }
 .table :is(th, td).center { text-align: center; }
@@ -133,6 +134,7 @@ progress { width: 6em; accent-color: var(--_accent); }
 .own .actions { inset-inline: var(--_gap2) auto; }
 .actions button { min-width: calc(var(--_control) - 6px); min-height: calc(var(--_control) - 6px); }
 .actions > button:not(.danger) { width: calc(var(--_control) - 6px); padding: 0; }
+.actions:has(> .danger) > :not(.danger) { display: none; }
 .actions button:hover { background: var(--_hover); }
 .more { display: grid; width: 0; min-width: 100%; border-top: var(--_line); }
 .more button { text-align: start; }

@@ -224,6 +224,9 @@ export default {
   'User {id}': 'Person {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.':
     '{room} verlassen? Der Raum hat dann keinen Eigentümer, wenn Sie nicht vorher einen ernennen.',
+  'Your threads': 'Ihre Threads',
+  '{count} thread|{count} threads': '{count} Thread|{count} Threads',
+  '{name} is already in this room.': '{name} ist schon in diesem Raum.',
   'error Banned': 'Sie sind aus diesem Raum verbannt.',
   'error RoomDeleted': 'Der Raum wurde gelöscht.',
   'error FilesLost': 'Die Seite wurde vor dem Hochladen geschlossen. Hängen Sie die Dateien erneut an.',
@@ -251,7 +254,7 @@ export default {
   'error TooManyPins': 'Es sind schon 50 Nachrichten angeheftet. Zuerst muss eine gelöst werden.',
   'error TooManyReactions': 'Diese Nachricht hat zu viele Reaktionen.',
   'error Unavailable': 'Der Server ist gerade nicht verfügbar. Versuchen Sie es gleich noch einmal.',
-  'error UnknownUser': 'Es gibt keinen Benutzer mit diesem Namen.',
+  'error UnknownUser': 'Diese Person gibt es nicht. Vielleicht ist der Name falsch geschrieben oder das Konto gelöscht.',
   '{count} pinned message|{count} pinned messages': '{count} angeheftete Nachricht|{count} angeheftete Nachrichten',
   '{count} reply|{count} replies': '{count} Antwort|{count} Antworten',
   '{count}+ replies': '{count}+ Antworten',

@@ -16,5 +16,5 @@ export default {
   'error RoomFull': 'The room is full.',
   'error TextTooLong': 'The text is too long. A message has at most 8,000 characters.',
   'error Unavailable': 'The server is not available at the moment. Try again soon.',
-  'error UnknownUser': 'There is no such user. The account may have been deleted.',
+  'error UnknownUser': 'There is no such user. The name may be mistyped, or the account deleted.',
 };

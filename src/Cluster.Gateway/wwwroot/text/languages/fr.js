@@ -223,6 +223,9 @@ export default {
   'User {id}': 'Personne {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.':
     'Quitter {room} ? Le salon n’aura plus de propriétaire, sauf si vous en nommez un d’abord.',
+  'Your threads': 'Vos fils',
+  '{count} thread|{count} threads': '{count} fil|{count} fils',
+  '{name} is already in this room.': '{name} est déjà dans ce salon.',
   'error Banned': 'L’accès à ce salon vous est interdit.',
   'error RoomDeleted': 'Le salon a été supprimé.',
   'error FilesLost': 'La page a été fermée avant l’envoi des fichiers. Joignez-les à nouveau.',
@@ -251,7 +254,7 @@ export default {
   'error TooManyPins': '50 messages sont déjà épinglés. Il faut d’abord en désépingler un.',
   'error TooManyReactions': 'Ce message a trop de réactions.',
   'error Unavailable': 'Le serveur est indisponible. Réessayez dans un instant.',
-  'error UnknownUser': 'Aucun utilisateur ne porte ce nom.',
+  'error UnknownUser': 'Cette personne n’existe pas. Le nom est peut-être mal saisi, ou le compte supprimé.',
   '{count} pinned message|{count} pinned messages': '{count} message épinglé|{count} messages épinglés',
   '{count} reply|{count} replies': '{count} réponse|{count} réponses',
   '{count}+ replies': '{count}+ réponses',

@@ -11,7 +11,6 @@ export default {
   'reports: Also block {name}': '{name} außerdem blockieren',
   'reports: Moderators see your name. {name} does not see this report.':
     'Die Moderation sieht Ihren Namen. {name} sieht diese Meldung nicht.',
-  'reports: Thank you. You will be told when it has been decided.': 'Danke. Sie erfahren, wenn darüber entschieden ist.',
   'reports: Open reports': 'Offene Meldungen',
   'reports: There are no open reports.': 'Es gibt keine offenen Meldungen.',
   'reports: a direct conversation': 'einem direkten Gespräch',
@@ -36,11 +35,16 @@ export default {
   'reports: A moderator has acted on your report of {name}.': 'Die Moderation hat auf Ihre Meldung zu {name} reagiert.',
   'reports: A moderator has checked your report of {name}, and took no action.':
     'Die Moderation hat Ihre Meldung zu {name} geprüft und nichts unternommen.',
-  'reports: A moderator has deleted your message in {room}.': 'Die Moderation hat Ihre Nachricht in {room} gelöscht.',
-  'reports: A moderator has deleted your messages.': 'Die Moderation hat Ihre Nachrichten gelöscht.',
   'reports: You are banned from {room}.': 'Sie sind in {room} gesperrt.',
   'reports: You are banned from the rooms concerned.': 'Sie sind in den betroffenen Räumen gesperrt.',
   'reports: Reason: {reason}': 'Grund: {reason}',
   'reports: {name} is told nothing of a dismissal. Discard your note?':
     '{name} erfährt nichts von einer Abweisung. Die Notiz verwerfen?',
+  'reports: Further reports: {count}': 'Weitere Meldungen: {count}',
+  'reports: Your messages in {room} and in its moderator’s other rooms were deleted.':
+    'Ihre Nachrichten in {room} und in den anderen Räumen derselben Moderation wurden gelöscht.',
+  'reports: A report of your message in {room} was upheld. It is deleted.':
+    'Eine Meldung Ihrer Nachricht in {room} wurde bestätigt. Die Nachricht ist gelöscht.',
+  'reports: Thank you. You will be told the decision, unless the account is deleted first.':
+    'Danke. Sie erfahren die Entscheidung, wenn das Konto nicht vorher gelöscht wird.',
 };

@@ -11,7 +11,6 @@ export default {
   'reports: Also block {name}': 'Bloquer aussi {name}',
   'reports: Moderators see your name. {name} does not see this report.':
     'Les modérateurs voient votre nom. {name} ne voit pas ce signalement.',
-  'reports: Thank you. You will be told when it has been decided.': 'Merci. La décision vous sera communiquée.',
   'reports: Open reports': 'Signalements en attente',
   'reports: There are no open reports.': 'Aucun signalement en attente.',
   'reports: a direct conversation': 'une conversation directe',
@@ -36,10 +35,15 @@ export default {
   'reports: A moderator has acted on your report of {name}.': 'Un modérateur a donné suite à votre signalement de {name}.',
   'reports: A moderator has checked your report of {name}, and took no action.':
     'Un modérateur a examiné votre signalement de {name}, sans y donner suite.',
-  'reports: A moderator has deleted your message in {room}.': 'Un modérateur a supprimé votre message dans {room}.',
-  'reports: A moderator has deleted your messages.': 'Un modérateur a supprimé vos messages.',
   'reports: You are banned from {room}.': 'L’accès à {room} vous est interdit.',
   'reports: You are banned from the rooms concerned.': 'L’accès aux salons concernés vous est interdit.',
   'reports: Reason: {reason}': 'Motif : {reason}',
   'reports: {name} is told nothing of a dismissal. Discard your note?': '{name} ne saura rien d’un rejet. Abandonner votre note ?',
+  'reports: Further reports: {count}': 'Autres signalements : {count}',
+  'reports: Your messages in {room} and in its moderator’s other rooms were deleted.':
+    'Vos messages dans {room} et dans les autres salons de son modérateur ont été supprimés.',
+  'reports: A report of your message in {room} was upheld. It is deleted.':
+    'Un signalement de votre message dans {room} a été retenu. Le message est supprimé.',
+  'reports: Thank you. You will be told the decision, unless the account is deleted first.':
+    'Merci. La décision vous sera communiquée, sauf si le compte est supprimé avant.',
 };

@@ -2,7 +2,6 @@
 
 import './_content/ActorCluster.Gateway/actor-cluster-room.js';
 import './_content/ActorCluster.Gateway/actor-cluster-room-list.js';
-import { enablePush } from './_content/ActorCluster.WebPush/push.js';
 
 const LOBBY = 'lobby';
 const list = /** @type {HTMLElementTagNameMap['actor-cluster-room-list']} */ (document.querySelector('actor-cluster-room-list'));
@@ -21,10 +20,6 @@ list.addEventListener('actor-cluster-rooms', ({ detail: { rooms } }) => {
   if (rooms.length === 0) list.selected = LOBBY;
   else if (matchMedia('(width > 44rem)').matches) list.selected = rooms.find(({ invited }) => !invited)?.room ?? null;
 }, { once: true });
-
-// It waits until the user has allowed notifications, by the list's button.
-enablePush({ icon: new URL('icon.png', import.meta.url).href, markdown: true })
-  .catch(error => console.warn('Only an open page will notify you.', error));
 
 list.addEventListener('actor-cluster-rooms', showTitle);
 list.addEventListener('actor-cluster-label', showTitle);

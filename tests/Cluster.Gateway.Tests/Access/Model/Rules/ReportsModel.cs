@@ -112,8 +112,9 @@ internal sealed class ReportsModel(World world)
                     : call.Room == report.Room
             )
         );
-        var facts = new Facts().Require($"{open.Count} are open");
-        foreach (var report in open)
+        var subjects = open.GroupBy(report => (report.Room, report.User, report.Seq, report.Version)).ToList();
+        var facts = new Facts().Require($"{subjects.Count} are open");
+        foreach (var report in subjects.SelectMany(reports => reports.Take(5)))
             facts
                 .Require($"report {report.Id} of {report.User} by {report.Reporter}")
                 .Require(Facts.Shows($"report {report.Id}", [report.Reason, .. report.Content]));
