@@ -51,7 +51,7 @@ export const reportCases = {
     await mod.page.getByText('There are no open reports.').waitFor();
     await untilTexts(ann, ['Hello']);
     await ann.part('preview', 'Hello').waitFor();
-    await spammer.part('outcome', /deleted your messages.*banned.*Reason: No adverts/).waitFor();
+    await spammer.part('outcome', /messages in room-\d+ and .*banned.*Reason: No adverts/).waitFor();
     await press(ann.part('outcome', /has acted on your report of spammer/), 'Close');
     await ann.visit();
     await bob.say(room, 'Quiet now');

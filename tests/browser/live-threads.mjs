@@ -95,7 +95,7 @@ export const threadCases = {
 
   async 'inviting a member says that they are in the room'({ bob, open }) {
     const { page, part } = await open('ann');
-    await page.getByRole('button', { name: 'About this room' }).click();
+    await page.locator('#more').click();
     await part('members').getByText(bob.user).waitFor();
     await page.locator('#whom').fill(bob.user);
     await page.getByRole('button', { name: 'Invite', exact: true }).click();

@@ -63,7 +63,7 @@ fi
 } >"$work/static.log" &
 {
   cases restore.mjs
-  [ $# = 1 ] || { cases element.mjs; cases react.mjs "$work"; cases targets.mjs 5000; }
+  [ $# = 1 ] || { cases element.mjs; cases notifications.mjs; cases react.mjs "$work"; cases targets.mjs 5000; }
 } >"$work/element.log"
 wait
 
