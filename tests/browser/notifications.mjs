@@ -34,7 +34,8 @@ async function openPage() {
     await (await import('/assets/push.js')).enablePush({ api: '/api/chat' });
     globalThis.fetch = fetch;
     await import('/actor-cluster-room-list.js');
-    document.body.innerHTML = '<actor-cluster-room-list user="ann" notifications></actor-cluster-room-list>';
+    const html = '<actor-cluster-room-list user="ann" notifications></actor-cluster-room-list>';
+    document.body.replaceChildren(document.createRange().createContextualFragment(html));
   });
   await page.waitForFunction(() => document.querySelector('actor-cluster-room-list').client?.node);
   await page.locator('[part~=empty]:not([hidden]), [part~=room]').first().waitFor();

@@ -344,7 +344,6 @@ progress { width: 6em; accent-color: var(--_accent); }
 .own .actions { inset-inline: var(--_gap2) auto; }
 .actions button { min-width: calc(var(--_control) - 6px); min-height: calc(var(--_control) - 6px); }
 .actions > button:not(.danger) { width: calc(var(--_control) - 6px); padding: 0; }
-.actions:has(> .danger) > :not(.danger) { display: none; }
 .actions button:hover { background: var(--_hover); }
 .more { display: grid; width: 0; min-width: 100%; border-top: var(--_line); }
 .more button { text-align: start; }
@@ -361,6 +360,7 @@ progress { width: 6em; accent-color: var(--_accent); }
 }
 @media (pointer: coarse) {
   .actions { top: 100%; }
+  .actions:has(> .danger) > :not(.danger) { display: none; }
   .actions button, .bar, .replies, .reply-line button { min-height: var(--_control); }
 }
 
