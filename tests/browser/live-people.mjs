@@ -57,6 +57,41 @@ export const peopleCases = {
     await ann.part('event', 'ended the block').waitFor();
   },
 
+  async 'a closed room offers no writing, and its owner opens it again'({ room, bob, open }) {
+    const [owner, ann] = [await open('bob'), await open('ann')];
+    await bob.do(room, 'close');
+    await ann.page.getByPlaceholder('The room is closed.').waitFor();
+    assert.ok(await ann.part('send').isDisabled());
+    await owner.part('details-button').click();
+    await owner.page.getByRole('button', { name: 'Open the room again' }).click();
+    await ann.page.getByPlaceholder('The room is closed.').waitFor({ state: 'detached' });
+  },
+
+  async 'a room that could not be opened leaves no error in others'({ room, bob, open }) {
+    await bob.join(`${room}-old`);
+    await bob.do(`${room}-old`, 'close');
+    const { page, part } = await open('ann');
+    await page.evaluate(`chat.room = '${room}-old'`);
+    await part('status', 'The room is closed').waitFor();
+    await page.evaluate(`chat.room = '${room}'`);
+    await part('event').first().waitFor();
+    await part('error', 'Not saved').waitFor({ state: 'detached' });
+  },
+
+  async 'choosing an author repeats the search, and a flood or a long number stays in its bubble'({ room, bob, eve, open }) {
+    await bob.say(room, `data${'\n.'.repeat(900)}`);
+    await eve.say(room, '2024. data');
+    const { page, part } = await open('ann');
+    assert.ok((await part('bubble').first().boundingBox()).height < 500);
+    assert.ok(await page.locator('.text ol').evaluate(list => parseFloat(getComputedStyle(list).paddingLeft)) > 40);
+    await page.locator('#wanted').fill('data');
+    await page.locator('#wanted').press('Enter');
+    await page.getByText('Filters').click();
+    await page.locator('#author').pressSequentially('eve');
+    await page.getByRole('option', { name: eve.user }).click();
+    await page.locator('#found-facts', { hasText: '1 message' }).waitFor();
+  },
+
   async 'a moderator lists the bans and lifts one, and a member cannot'({ room, bob, eve, open }) {
     const mod = await open('mod');
     await assert.rejects(eve.members(room, { banned: true }), { code: 'NotAllowed' });

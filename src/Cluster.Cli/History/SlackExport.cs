@@ -89,8 +89,8 @@ internal sealed class SlackExport
             var room = RoomOf(list, json);
             var paths = FoldersOf(json).SelectMany(folder => days.Remove(folder, out var files) ? files : []).ToList();
 
-            // Older exports list no members for an archived channel, and nobody can join a closed room.
-            if (room is { Room: not null, Closed: true, Members: [] })
+            // Older exports list no members for an archived channel.
+            if (room is { Room: not null, Members: [] } && json.Is("is_archived"))
                 room = room with { Members = MembersOf(AuthorsOf(paths), json.Text("creator")) };
             foreach (var record in MessagesOf(paths).Prepend(room))
                 yield return record;
@@ -169,9 +169,11 @@ internal sealed class SlackExport
         var isGroup = list is GroupConversations or Conversations;
         var isPublic = IsPublic(list, json);
         var (topic, purpose) = (json.Text("topic", "value"), json.Text("purpose", "value"));
+        Reason[] losses =
+            isGroup || topic is null || purpose is null || purpose == topic ? [] : [SourceReasons.Purpose];
         return room with
         {
-            Losses = isGroup || topic is null || purpose is null || purpose == topic ? [] : [SourceReasons.Purpose],
+            Losses = isPublic && json.Is("is_archived") ? [.. losses, SourceReasons.Archived] : losses,
             Room = isPublic ? json.Text("name") ?? id : null,
             Private = isPublic ? null : id,
             Title =
@@ -180,7 +182,7 @@ internal sealed class SlackExport
                 : json.Text("name"),
             Topic = isGroup ? null : _markup.ToPlain(topic ?? purpose ?? ""),
             SharedHistory = true,
-            Closed = json.Is("is_archived"),
+            Closed = !isPublic && json.Is("is_archived"),
         };
     }
 

@@ -17,7 +17,16 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             .Replace("&gt;", ">", StringComparison.Ordinal)
             .Replace("&amp;", "&", StringComparison.Ordinal);
 
-    public string ToMarkdown(string text) => MarkedText.ToMarkdown(Unescape(Convert(text))).Trim('\n');
+    public string ToMarkdown(string text) =>
+        MarkedText
+            .ToMarkdown(
+                Unescape(
+                    Convert(
+                        LongQuote().Replace(text, rest => rest.Value.Replace("\n", "\n&gt; ", StringComparison.Ordinal))
+                    )
+                )
+            )
+            .Trim('\n');
 
     /// <summary>For a topic, which is never formatted.</summary>
     public string ToPlain(string text) =>
@@ -70,6 +79,10 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
         };
     }
 
+    /// <summary>Three signs quote the rest of a message.</summary>
+    [GeneratedRegex(@"\A&gt;&gt;&gt;(?:(?!```)[\s\S])*\z")]
+    private static partial Regex LongQuote();
+
     [GeneratedRegex(Tag, RegexOptions.ExplicitCapture)]
     private static partial Regex Tags();
 
@@ -80,7 +93,7 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             | {{Tag}}
             | :(?<emoji>[a-z0-9_+'-]{1,80}(?:::skin-tone-[2-6])?):
             | (?<![\w*])\*(?=[^\s*])[^*\n`]*(?<=\S)\*(?![\w*])
-            | (?<!\w)_(?=[^\s_])[^_\n`<:]*(?<=\S)_(?!\w)
+            | (?<![\w\\])_(?=[^\s_])(?:[^_\n`<:]|<[@\#][\w.-]+>)*(?<=\S)_(?!\w)
             | (?<![\w~])~(?=[^\s~])[^~\n`]*(?<=\S)~(?![\w~])
             | ^(?:&gt;){1,3}[ ]?
             | (?<=^[ ]{0,20})[•◦▪]\ufe0e?[ ]

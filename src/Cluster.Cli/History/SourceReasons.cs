@@ -21,6 +21,11 @@ internal static class SourceReasons
         "A room has only a topic, so the channel's purpose was dropped."
     );
 
+    public static readonly Reason Archived = new(
+        "archived",
+        "The public channel is archived. Its room is open, because only members can read a closed one."
+    );
+
     public static readonly Reason Empty = new("empty", "The record has no content.");
     public static readonly Reason Duplicate = new("duplicate", "The export has the record twice.");
     public static readonly Reason NoTime = new("no-time", "The record has no valid time or number.");

@@ -41,6 +41,11 @@ internal static class HistoryVerb
         Description = "Accepts that the file gives several of the source's users one id.",
     };
 
+    private static readonly Option<bool> s_trustAddresses = new("--trust-addresses")
+    {
+        Description = "Accepts that users whom the file names by an email address get private history.",
+    };
+
     private static readonly Option<bool> s_dryRun = new("--dry-run")
     {
         Description = "Changes nothing, and reports what would happen.",
@@ -80,6 +85,7 @@ internal static class HistoryVerb
                     s_users,
                     s_encoding,
                     s_mergeUsers,
+                    s_trustAddresses,
                     s_dryRun,
                     s_roomPrefix,
                     s_append,
@@ -169,6 +175,7 @@ internal static class HistoryVerb
             Names = users.Names,
             Heading = users.Heading,
             MergesUsers = parseResult.GetValue(s_mergeUsers),
+            TrustsAddresses = parseResult.GetValue(s_trustAddresses),
             RoomPrefix = parseResult.GetValue(s_roomPrefix) ?? "",
             Appends = parseResult.GetValue(s_append),
             SkipsExpired = parseResult.GetValue(s_skipExpired),

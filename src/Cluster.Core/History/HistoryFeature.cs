@@ -17,6 +17,7 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
     [
         new("history", 1, ImportTable.Statements),
         new("history", 2, MappedUsers.Statements),
+        new("history", 3, ImportTable.ByRoom),
     ];
 
     private const string AnnouncerCapability = "actorcluster:imports";

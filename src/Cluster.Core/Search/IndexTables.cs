@@ -8,7 +8,7 @@ namespace ActorCluster.Search;
 /// </summary>
 /// <remarks>
 /// A change to <see cref="SearchKeys"/> or <see cref="TextFold"/> needs new tables, so that no release reads segments
-/// in a format that it does not know.
+/// in a format that it does not know. Further keys of a message are no such change.
 /// </remarks>
 internal sealed class IndexTables(StoreAddress store, IndexNames names)
 {

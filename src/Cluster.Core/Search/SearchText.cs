@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using ActorCluster.Rooms;
 
 namespace ActorCluster.Search;
@@ -7,7 +8,7 @@ namespace ActorCluster.Search;
 /// The text that a user typed into a search field. It has no syntax: each word must occur somewhere in a message,
 /// possibly inside a longer word.
 /// </summary>
-internal sealed class SearchText(string typed)
+internal sealed partial class SearchText(string typed)
 {
     /// <summary>The maximum length of a search text, in UTF-16 code units.</summary>
     public const int CharactersMax = 100;
@@ -18,11 +19,17 @@ internal sealed class SearchText(string typed)
     public string[] Words { get; } =
     [.. TextFold.Fold(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries).Distinct()];
 
-    /// <summary>Returns the searchable text of a message: its text and the names of its files.</summary>
-    public static string SearchableTextOf(SaidEvent message) =>
-        message.Files.Count == 0
-            ? message.Text
-            : string.Join('\n', [message.Text, .. message.Files.Select(file => file.Name)]);
+    /// <summary>
+    /// Returns the searchable text of a message: its text, that text without Markdown's escapes, and the names of its
+    /// files.
+    /// </summary>
+    public static string SearchableTextOf(SaidEvent message)
+    {
+        var text = message.Text.Contains('\\')
+            ? $"{message.Text}\n{Escapes().Replace(message.Text, "$1")}"
+            : message.Text;
+        return message.Files.Count == 0 ? text : string.Join('\n', [text, .. message.Files.Select(file => file.Name)]);
+    }
 
     /// <summary>
     /// Returns whether a text contains all words. A search text without words is matched exactly as typed, so an empty
@@ -47,4 +54,7 @@ internal sealed class SearchText(string typed)
 
         return true;
     }
+
+    [GeneratedRegex(@"\\([!-/:-@\[-`{-~])")]
+    private static partial Regex Escapes();
 }

@@ -129,6 +129,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
             command.Room is { } room
             && !await ResolvePartnerAsync(caller, room).ConfigureAwait(false)
             && (IsWrite(command) || !await HasConversationWithAsync(RoomKey.NameOf(room)).ConfigureAwait(false))
+            && !(command.Name == CommandNames.Block && await IsShownAsync(RoomKey.NameOf(room)).ConfigureAwait(false))
         )
             return UserLookup.Unknown(RoomKey.NameOf(room));
         if (ErasedRecipientOf(command) is { } erased)
@@ -143,7 +144,10 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         if (HasAuthor(command))
         {
             var authors = await directory.ResolveAsync(caller, [command.Fields.Author]).ConfigureAwait(false);
-            if (authors.Values.FirstOrDefault() is { } author)
+            if (
+                (authors.Values.FirstOrDefault() ?? await ShownAsAsync(command.Fields.Author).ConfigureAwait(false)) is
+                { } author
+            )
                 return Result.Of(command with { Fields = command.Fields with { Author = author } });
         }
 
@@ -181,6 +185,25 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
     private async Task<bool> HasConversationWithAsync(string id) =>
         (await host.MembershipAsync(RoomKey.Direct(user, id), user).ConfigureAwait(false)).JoinedSeq > 0;
 
+    /// <summary>
+    /// Returns whether pages show a user by name who has no account, such as an imported author. They cannot be written
+    /// to, but can be blocked, banned and searched for.
+    /// </summary>
+    private async Task<bool> IsShownAsync(string id) =>
+        directory!.HidesNobody
+        && (await host.Store.DisplayNamesAsync([id]).ConfigureAwait(false) ?? throw DatabaseUnavailable()).Count > 0;
+
+    /// <summary>Returns the only such user who has this name, or null.</summary>
+    private async Task<string?> ShownAsAsync(string name) =>
+        directory!.HidesNobody
+        && (await host.Store.BearersOfNameAsync(name).ConfigureAwait(false) ?? throw DatabaseUnavailable())
+            is [var only]
+            ? only
+            : null;
+
+    private static CallFailedException DatabaseUnavailable() =>
+        new(CallFailure.StoreUnavailable, Rejections.DatabaseUnavailable().Message);
+
     private bool IsUnresolved(string room) =>
         directory is not null
         && RoomKey.KindOf(room) == RoomKind.Direct
@@ -198,10 +221,7 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         if (command.Name == CommandNames.Users && directory.HidesNobody && ids.Count < names.Count)
         {
             var stored = await host.Store.DisplayNamesAsync([.. names.Except(ids.Keys)]).ConfigureAwait(false)
-                ?? throw new CallFailedException(
-                    CallFailure.StoreUnavailable,
-                    Rejections.DatabaseUnavailable().Message
-                );
+                ?? throw DatabaseUnavailable();
             ids = ids.Concat(stored.Select(known => KeyValuePair.Create(known.User, known.User))).ToDictionary();
         }
 
@@ -230,7 +250,12 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
         // The directory does not know the name. An invitation or a ban is rejected here. Other actions are passed on
         // unchanged, because the room rejects them unless it knows that exact id. That lets a moderator act on a member
         // whose account was deleted.
-        return command is { Conference: null, Fields.Act: RoomAct.Ban } or { Fields.Act: RoomAct.Invite }
+        return
+            command.Fields.Act == RoomAct.Invite
+            || (
+                command is { Conference: null, Fields.Act: RoomAct.Ban }
+                && !await IsShownAsync(name).ConfigureAwait(false)
+            )
             ? UserLookup.Unknown(name)
             : Result.Of(command);
     }

@@ -67,7 +67,14 @@ public sealed class ConverterTests : IDisposable
         );
         var users = _files.Write("users.csv", "ANN@example.test,ann\nbob,bob");
 
-        var report = await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack", "--users", users);
+        var report = await _files.ImportAsync(
+            _files.PathOf("slack"),
+            "--format",
+            "slack",
+            "--users",
+            users,
+            "--trust-addresses"
+        );
 
         Assert.Equal((3, 6, 1), ((int)report["rooms"]!, (int)report["messages"]!, (int)report["reactions"]!));
         Assert.True(
@@ -226,7 +233,7 @@ public sealed class ConverterTests : IDisposable
         await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
 
         var lines = await _files.ExportAsync();
-        Assert.Equal(("U1", true), ($"{lines[1]["members"]![0]!["user"]}", (bool?)lines[1]["closed"]));
+        Assert.Equal(("U1", false), ($"{lines[1]["members"]![0]!["user"]}", (bool?)lines[1]["closed"] == true));
         Assert.Equal("builds", $"{lines[2]["name"]}");
     }
 

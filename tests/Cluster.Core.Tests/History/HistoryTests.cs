@@ -56,6 +56,30 @@ public sealed class HistoryTests(ITestOutputHelper output)
         Assert.Equal(["", "before", "after"], handled);
     }
 
+    [Theory]
+    [InlineData(RoomAct.Ban, RoomRefusal.Removed)]
+    [InlineData(RoomAct.Remove, RoomRefusal.None)]
+    public async Task A_moderators_decision_follows_a_user_who_gets_a_new_id(RoomAct act, RoomRefusal ofJoin)
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var history = node.Get<IChatHistory>();
+        var archive = files.Archive(Room("lobby"), Message(1, "ann", "old"));
+        await history.ImportAsync(archive);
+        Assert.Empty(
+            await new ActorCluster.Rooms.InboxQueries(node.Get<ActorCluster.Membership.NodeState>().Store, () =>
+                0
+            ).ReceiptsAsync("lobby")
+        );
+        await node.Rooms.DoAsync("lobby", "ann", act, "bob");
+
+        await history.ImportAsync(archive, new() { Users = new Dictionary<string, string> { ["bob"] = "b2" } });
+
+        Assert.Empty(await node.Rooms.RoomsOfAsync("b2"));
+        Assert.Equal(ofJoin, (await TestNet.AnswerAsync(() => node.Rooms.JoinAsync("lobby", "b2"))).Refusal);
+    }
+
     [Fact]
     public async Task A_room_that_is_in_use_during_an_import_gets_each_message_once()
     {

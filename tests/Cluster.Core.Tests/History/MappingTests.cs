@@ -66,5 +66,22 @@ public sealed class MappingTests : IDisposable
             Assert.Equal(read, $"{(await _files.ExportAsync()).Single(line => $"{line["kind"]}" == "message")["at"]}");
     }
 
+    [Fact]
+    public async Task An_address_gives_private_history_only_on_request()
+    {
+        var archive = _files.Archive(
+            """{"kind":"user","user":"ann","aliases":["ann@example.org"]}""",
+            """{"kind":"room","direct":["ann","bob"]}""",
+            Message(1, "bob", "secret")
+        );
+        string[] mapping = ["--users", _files.Write("u.csv", "ann@example.org,a1\nbob,b2")];
+
+        var (code, said) = await _files.TryImportAsync(archive, mapping);
+
+        Assert.Equal(64, code);
+        Assert.Contains("ann@example.org: a1", said, StringComparison.Ordinal);
+        Assert.Equal(1, (int)(await _files.ImportAsync(archive, [.. mapping, "--trust-addresses"]))["messages"]!);
+    }
+
     private string Archive => _files.Archive(Room("lobby"), Message(1, "ann", "a"));
 }

@@ -35,6 +35,9 @@ public sealed class SlackContentTests : IDisposable
         """ "attachments":[{"is_share":true,"files":[{"name":"Plan","permalink":"https://a.test/2"}]}]""",
         "> [Plan](https://a.test/2)"
     )]
+    [InlineData(""" "text":"_<@U1>_" """, "*@Ann*")]
+    [InlineData(""" "text":"&gt;&gt;&gt; a\nb" """, "> a\n> b")]
+    [InlineData(""" "text":"¯\\_(ツ)_/¯" """, @"¯\\\_(ツ)\_/¯")]
     [InlineData(""" "text":"Welcome, <@W7>" """, "Welcome, @Kim")]
     [InlineData("\"text\":\"a\u2028b\"", "a\u2028b")]
     public async Task A_message_keeps_its_content(string fields, string text)

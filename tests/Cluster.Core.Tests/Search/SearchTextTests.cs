@@ -126,4 +126,11 @@ public sealed class SearchTextTests
         SearchKeys.Collect(new SaidEvent("ann", said), keys);
         Assert.True(SearchKeys.Of(new MessageQuery(typed)).All(keys.Contains), $"'{typed}' in '{said}'");
     }
+
+    [Theory]
+    [InlineData(@"\_\_init\_\_.py", "__init__.py")]
+    [InlineData(@"C:\Users\\\_x", @"C:\Users\_x")]
+    [InlineData(@"a\*b", @"a\*b")]
+    public void A_text_is_found_as_it_is_shown_and_as_it_is_stored(string stored, string typed) =>
+        Assert.True(new SearchText(typed).IsIn(SearchText.SearchableTextOf(new SaidEvent("ann", stored))));
 }

@@ -59,6 +59,25 @@ public sealed class SharedDirectoryTests
     }
 
     [Fact]
+    public async Task An_author_without_an_account_can_be_searched_for_blocked_and_banned()
+    {
+        await using var app = new TokenApp { OwnDirectory = new Staff(isShared: true) };
+        await app.StartedAsync();
+        await using var sam = await app.BrowserAsync(app.Token("Sam"));
+        await sam.AskAsync(1, """ "cmd":"join","room":"lobby" """);
+        var rooms = app.Get<ActorCluster.ChatRooms.IChatRooms>();
+        await rooms.JoinAsync("lobby", "U62");
+        await rooms.SayAsync("lobby", "U62", "data");
+        await app.Get<ActorCluster.Commands.IChatHost>().Store.SetDisplayNameAsync("U62", "Old Hand");
+
+        var found = await sam.AskAsync(2, """ "cmd":"search","text":"data","author":"Old Hand","limit":5 """);
+        var block = await sam.AskAsync(3, """ "cmd":"block","direct":"U62" """);
+        var ban = await sam.AskAsync(4, """ "cmd":"do","room":"lobby","act":"ban","whom":"U62" """);
+
+        Assert.Equal((1, "ok", "ok"), (found["found"]!.AsArray().Count, (string?)block["op"], (string?)ban["op"]));
+    }
+
+    [Fact]
     public async Task An_erased_user_s_shared_profile_is_dropped()
     {
         var staff = new Staff(isShared: true);

@@ -66,6 +66,12 @@ public sealed record HistoryImportOptions
     /// <summary>Whether several users of the archive may get one id. Otherwise such a mapping is rejected.</summary>
     public bool MergesUsers { get; init; }
 
+    /// <summary>
+    /// Whether a user whom <see cref="Users"/> names by an email address may get private rooms and conversations. Set
+    /// it once you know that each address belongs to its account's holder. Otherwise such an import is rejected.
+    /// </summary>
+    public bool TrustsAddresses { get; init; }
+
     /// <summary>A text to put before the name of each room; empty for none.</summary>
     public string RoomPrefix { get; init; } = "";
 

@@ -87,6 +87,7 @@ internal sealed class ImportRun
         [
             report.Files > 0 ? await check.FileStoreFaultAsync().ConfigureAwait(false) : null,
             check._continuesEarlier ? check._users.ConflictWithEarlier(check.Limits.Erased) : null,
+            options.TrustsAddresses ? null : check._users.DoubtOnAddresses(options.Names),
         ];
         List<string> obstacles = [.. possible.OfType<string>()];
         if (options.IsDryRun)
@@ -102,7 +103,7 @@ internal sealed class ImportRun
             && (check.Tally.NoteOn(check.Limits.Expired) ?? check.Tally.NoteOn(check.Limits.TooLong)) is { } note
         )
             throw new HistoryException($"Nothing was imported, because history would be lost. {note}");
-        var run = new ImportRun(site, folder, options, earlierIdsOf: null);
+        var run = new ImportRun(site, folder, options, earlierIdsOf);
         foreach (var users in check._users.Mapped.Chunk(NamesPerCommit))
             await run.Writer!.WriteAsync([.. users.Select(user => mapped.Add(user.Key, user.Value))], cancel)
                 .ConfigureAwait(false);
@@ -166,6 +167,7 @@ internal sealed class ImportRun
                     await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
                     await WriteNamesAsync(cancel).ConfigureAwait(false);
                     room = await OpenAsync(check.Check(next)).ConfigureAwait(false);
+                    _users.NoteMembers(next);
                     break;
                 case ArchiveUser user:
                     var id = _users.IdOf(user.User, user.Place, user.Aliases);
@@ -223,6 +225,8 @@ internal sealed class ImportRun
 
         var room = new TargetRoom(key, wanted);
         await LoadAsync(room).ConfigureAwait(false);
+        if (room.Past.LastImportedSeq > 0)
+            room.KeepOut(_users.SuccessorsOf);
         return new RoomImport(this, room);
     }
 

@@ -28,6 +28,9 @@ internal sealed class ImportTable(StoreAddress store, StoreReader reader)
             $"CREATE INDEX IF NOT EXISTS {Name}_due ON {store.Table(Name)}(room) WHERE announced < head",
         ];
 
+    public static IReadOnlyList<string> ByRoom(StoreAddress store) =>
+        [$"CREATE INDEX IF NOT EXISTS {Name}_room ON {store.Table(Name)}(room)"];
+
     /// <summary>Returns the keys of the existing rooms into which a source was imported.</summary>
     public async Task<List<string>> RoomsOfAsync(string source)
     {

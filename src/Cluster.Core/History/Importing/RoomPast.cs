@@ -33,6 +33,9 @@ internal sealed class RoomPast(uint source)
     /// <summary>The last event that came from the source.</summary>
     public long LastImportedSeq { get; private set; }
 
+    /// <summary>The users whom somebody has removed here, and who have not returned.</summary>
+    public HashSet<string> RemovedHere { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Returns the last message that came neither from the source nor from a user.</summary>
     public long LastLocalMessageFor(string user) => _lastLocal.User == user ? _lastLocal.SeqOfAnother : _lastLocal.Seq;
 
@@ -43,6 +46,10 @@ internal sealed class RoomPast(uint source)
         if (stored.Import is not { } mark || mark.Source != source)
         {
             _changedHere.UnionWith(ImpliedBy(stored.Event).Append(SubjectOf(stored.Event)).OfType<string>());
+            if (stored.Event is ManagedEvent { Act: RoomAct.Remove or RoomAct.Ban } removal)
+                RemovedHere.Add(removal.Whom);
+            if (stored.Event is JoinedEvent)
+                RemovedHere.Remove(stored.Event.User);
             if (stored.Event is SaidEvent { User: var author })
                 _lastLocal = (author, seq, LastLocalMessageFor(author));
             return;

@@ -31,6 +31,18 @@ internal sealed class TargetRoom(string key, ArchiveRoom wanted)
     /// <summary>Whether the room has events, but never had any from this source.</summary>
     public bool IsForeign { get; private set; }
 
+    /// <summary>Makes the room's bans and removals follow the people who get other ids in this import.</summary>
+    public void KeepOut(Func<IEnumerable<string>, IEnumerable<string>> successorsOf)
+    {
+        List<string> banned = [.. successorsOf(Rules.Save([]).Metadata.Banned)];
+        HashSet<string> absent = [.. banned, .. successorsOf(Past.RemovedHere)];
+        Wanted = Wanted with
+        {
+            Members = [.. Wanted.Members!.Where(member => !absent.Contains(member.User))],
+            Banned = [.. Wanted.Banned!.Union(banned)],
+        };
+    }
+
     /// <summary>Loads the room. After the first call, it reads only what is new.</summary>
     /// <exception cref="HistoryException">The room was deleted since the first call.</exception>
     public async Task LoadAsync(RoomReplay replay, ImportTable imports)

@@ -24,6 +24,15 @@ internal sealed class UserMapping
     /// <summary>The key of the mapping by which each new id was first given.</summary>
     private readonly Dictionary<string, string> _givenBy = new(StringComparer.Ordinal);
 
+    /// <summary>The users whom the mapping names by an address, with that address.</summary>
+    private readonly Dictionary<string, string> _addresses = new(StringComparer.Ordinal);
+
+    /// <summary>Those of them who are in a private room or a conversation.</summary>
+    private readonly HashSet<string> _confidants = new(StringComparer.Ordinal);
+
+    /// <summary>The new id for each id that an earlier import may have given to the same person.</summary>
+    private readonly Dictionary<string, string> _successors = new(StringComparer.Ordinal);
+
     /// <param name="given">The new ids, by users' former ids or aliases.</param>
     /// <param name="tally">Gets the users whom the mapping or the source lacks.</param>
     /// <param name="earlierIdsOf">The result of <see cref="MappedUsers.ReadAsync"/>.</param>
@@ -84,7 +93,41 @@ internal sealed class UserMapping
                     + "If they are one person, pass --merge-users, or set MergesUsers."
             );
         _unused.Remove(key);
+        if (key.Contains('@', StringComparison.Ordinal) && !key.Equals(user, StringComparison.OrdinalIgnoreCase))
+            _addresses[user] = key;
+        foreach (var former in (_earlierIdsOf?.Invoke(user) ?? []).Append(user).Where(former => former != id))
+            _successors[former] = id;
         return _ids[user] = id;
+    }
+
+    /// <summary>Returns the new ids of the people who had these in an earlier import.</summary>
+    public IEnumerable<string> SuccessorsOf(IEnumerable<string> former) =>
+        former.Select(user => _successors.GetValueOrDefault(user)).OfType<string>();
+
+    /// <summary>Notes the users of a room of the source, after <see cref="IdOf"/> has seen them.</summary>
+    public void NoteMembers(ArchiveRoom room)
+    {
+        if (room.Room is null)
+            _confidants.UnionWith(
+                (room.Direct ?? [.. (room.Members ?? []).Select(member => member.User), .. room.Invited ?? []]).Where(
+                    _addresses.ContainsKey
+                )
+            );
+    }
+
+    /// <summary>Returns the question about those who would get private history by an address; null if nobody would.</summary>
+    public string? DoubtOnAddresses(IReadOnlyDictionary<string, string> namesHere)
+    {
+        var rows = _confidants
+            .Order(StringComparer.Ordinal)
+            .Take(ListedMax)
+            .Select(user => $"{_addresses[user]}: {namesHere.GetValueOrDefault(_ids[user], _ids[user])}");
+        return _confidants.Count == 0
+            ? null
+            : "These accounts would get private history by their email address alone, which anybody may have "
+                + "registered. Check that each is that person's. Then pass --trust-addresses, or set TrustsAddresses."
+                + $"\n{string.Join('\n', rows)}"
+                + (_confidants.Count > ListedMax ? $"\nand {_confidants.Count - ListedMax:N0} more" : "");
     }
 
     /// <summary>Counts an entry of the source, after <see cref="IdOf"/> has seen its user.</summary>

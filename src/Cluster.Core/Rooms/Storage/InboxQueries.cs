@@ -1,5 +1,6 @@
 using System.Data.Common;
 using ActorCluster.ChatRooms;
+using ActorCluster.History;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 
@@ -64,13 +65,17 @@ internal sealed class InboxQueries(StoreAddress store, Func<long> oldestKeptTick
         );
     }
 
-    /// <summary>Returns the members who have read since their join; none in a conversation with a block.</summary>
+    /// <summary>
+    /// Returns the members who have read since their join and the last import; none in a conversation with a block.
+    /// </summary>
     public Task<List<ReadReceipt>> ReceiptsAsync(string room) =>
         _reader.ReadAsync(
             new(
                 $"""
                 SELECT user_name, read_to FROM {store.Table(RoomSchema.Members)}
                 WHERE room = @room AND since > 0 AND read_to > since AND NOT EXISTS (
+                    SELECT 1 FROM {store.Table(ImportTable.Name)} i WHERE i.room = @room AND i.head >= read_to)
+                AND NOT EXISTS (
                     SELECT 1 FROM {store.Table(RoomSchema.Blocks)} b
                     WHERE {store.Sql.Among("b.user_name", "pair")} AND {store.Sql.Among("b.blocked", "pair")})
                 ORDER BY user_name LIMIT {ReadReceipt.MembersMax}

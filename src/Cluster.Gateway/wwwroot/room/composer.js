@@ -186,7 +186,9 @@ export class Composer {
     const shown = edit?.text ?? text;
     const count = withoutBlankEnds(shown).length;
     const limit = edit && conversation?.find(Number(edit.seq))?.stream ? STREAMED_TEXT_MAX : TEXT_MAX;
-    const isDisabled = !conversation || conversation.state === 'ended';
+    const isClosed = conversation?.isClosed === true;
+    const isDisabled = !conversation || conversation.state === 'ended' || isClosed;
+    this.#input.placeholder = isClosed ? t('error Closed') : this.#options.placeholder;
     if (this.#input.value !== shown) this.#input.value = shown;
     this.node.hidden = conversation?.isReadOnly === true;
     this.#input.readOnly = isDisabled && conversation?.ending?.code !== 'Unreachable';

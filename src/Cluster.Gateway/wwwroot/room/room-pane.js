@@ -129,7 +129,9 @@ export class RoomPane {
       return;
     }
     if (kind === 'message' && list.reveal(seq)) return;
-    if (kind === 'message' && !pager.hasFailed) notify(t('There is no such message, or it was deleted.'));
+    const isBlocked = pager.timeline?.items.some(item => item.seq === seq && conversation.hides(item.user));
+    if (kind === 'message' && isBlocked) notify(t('You have blocked the author of that message.'));
+    else if (kind === 'message' && !pager.hasFailed) notify(t('There is no such message, or it was deleted.'));
     list.scrollToEnd();
   }
 

@@ -1,6 +1,6 @@
 // What a text box completes: mentions and the short codes of emoji. A field for one person completes their name.
 
-import { isOpaque, namesOf } from '../store/profiles.js';
+import { isOpaque, namesOf, shortId } from '../store/profiles.js';
 import { codeIn } from '../text/code.js';
 import { findEmoji, loadEmoji, withEmoji } from '../text/emoji.js';
 import { folded } from '../text/mentions.js';
@@ -40,7 +40,7 @@ export function completeText(input, findPeople, words) {
       const isWhole = (/** @type {UserProfile} */ { user, displayName }) => [user, displayName].map(folded).includes(folded(name));
       return (name.endsWith(' ') && people.some(isWhole) ? [] : people).map((person, _, all) => ({
         content: labelOf(person, !isUnique(person, all)),
-        take: () => replace(name, `${(isUnique(person, all) ? person.displayName : person.user).replace(/^@/, '')} `),
+        take: () => replace(name, `${spellingOf(person, all).replace(/^@/, '')} `),
         isTyped: person.user === name || (name.includes(' ') && isWhole(person)),
       }));
     }
@@ -60,18 +60,24 @@ export function completeText(input, findPeople, words) {
  * @param {HTMLInputElement} input
  * @param {() => import('../actor-cluster-client.js').ClusterClient} client
  * @param {Words} words
+ * @param {() => UserProfile[]} others Further people, such as authors who have no account.
  */
-export function completePerson(input, client, words) {
+export function completePerson(input, client, words, others = () => []) {
   /** @type {UserProfile | undefined} */
   let chosen;
   const userOf = () => (chosen && folded(chosen.displayName) === folded(input.value.trim()) ? chosen.user : input.value.trim());
   new Completion(input, async () => {
     const text = input.value.trim().replace(/^@/, '');
-    const found = ranked(text ? (await client().searchUsers(text)).profiles : [], text, namesOf).map(({ one }) => one);
+    const shown = ranked(others(), text, namesOf).filter(({ rank }) => rank < Infinity).map(({ one }) => one);
+    const people = text ? [...(await client().searchUsers(text)).profiles, ...shown] : [];
+    const found = ranked([...new Map(people.map(one => [one.user, one])).values()], text, namesOf).map(({ one }) => one);
     if (found.length === 1 && folded(found[0].displayName) === folded(text)) [chosen] = found;
     return found.map((person, _, all) => ({
       content: labelOf(person, !isOpaque(person.user) || !isUnique(person, all)),
-      take: () => { input.value = (chosen = person).displayName; },
+      take: () => {
+        input.value = (chosen = person).displayName;
+        input.dispatchEvent(new Event('change', { bubbles: true }));
+      },
       isTyped: person.user === userOf(),
     }));
   }, words.t('People'));
@@ -87,8 +93,15 @@ export const isUnique = ({ displayName, ambiguous }, all) =>
   !ambiguous && all.filter(other => other.displayName === displayName).length === 1;
 
 /**
+ * A name mentions all who have it. That is better than an id which no reader knows.
+ * @param {UserProfile} person
+ * @param {UserProfile[]} all
+ */
+const spellingOf = (person, all) => (isUnique(person, all) || isOpaque(person.user) ? person.displayName : person.user);
+
+/**
  * @param {UserProfile} person
  * @param {boolean} withId
  */
 const labelOf = ({ user, displayName }, withId) =>
-  [isolated(displayName), ' ', withId && displayName !== user ? isolated(user, { class: 'note' }) : ''];
+  [isolated(displayName), ' ', withId && displayName !== user ? isolated(shortId(user), { class: 'note' }) : ''];

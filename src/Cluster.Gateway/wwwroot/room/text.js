@@ -13,6 +13,8 @@ import { plainText } from '../text/nodes.js';
 /** @typedef {LineContext & {at: number}} TextContext */
 
 const EXCERPT_MAX = 100;
+/** A longer text scrolls within its bubble, so that it cannot bury the room. */
+const LINES_MAX = 100;
 const TAGS = /** @type {const} */ ({ paragraph: 'p', strong: 'strong', em: 'em', strike: 's', quote: 'blockquote', row: 'tr', item: 'li' });
 
 /**
@@ -24,7 +26,8 @@ const TAGS = /** @type {const} */ ({ paragraph: 'p', strong: 'strong', em: 'em',
 export function textOf(text, at, lineContext, isGrowing = false) {
   const context = { ...lineContext, at };
   const nodes = context.hasMarkdown ? parseMessage(text, isGrowing) : withLinks(text);
-  return filled(isolated('', { part: 'text', class: 'text' }), nodes, context);
+  const isLong = !isGrowing && text.split('\n').length > LINES_MAX;
+  return filled(isolated('', { part: 'text', class: 'text', ...isLong && { 'data-long': '', tabindex: '0' } }), nodes, context);
 }
 
 /**
@@ -125,6 +128,8 @@ function listOf({ isOrdered, children }, context) {
   const isSigned = (/** @type {typeof items[0]} */ item) => /^(?:\p{Sc}?\d|$)/u.test(plainText(item.children.slice(0, 1)));
   const isTyped = isOrdered || items.every(isSigned) || items.some(({ marker }) => marker === '+');
   const node = element(isOrdered ? 'ol' : 'ul', { 'aria-label': context.words.t('List') });
+  const widest = Math.max(...items.map(({ marker }) => marker.length));
+  if (widest > 2) node.style.paddingInlineStart = `${widest + 1}ch`;
   for (const item of items) {
     const line = node.appendChild(filled(element('li'), item.children, context));
     if (isTyped) line.style.listStyleType = `"${item.marker} "`;

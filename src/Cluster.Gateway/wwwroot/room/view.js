@@ -196,6 +196,7 @@ export class View {
 
   /** @param {Conversation | null} conversation */
   #switchTo(conversation) {
+    this.#conversation?.discardRejectedJoin();
     this.#conversation = conversation;
     this.#panel = null;
     this.#frame.querySelector('dialog')?.close();

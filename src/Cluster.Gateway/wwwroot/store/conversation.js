@@ -93,6 +93,12 @@ export class Conversation {
 
   get mayModerate() { return mayModerate(this.kind, this.membership.isAdmin ? 'owner' : this.membership.role); }
 
+  /** Little can follow the item that closes a room, so a timeline at the room's end has it. */
+  get isClosed() {
+    const { timeline } = this;
+    return timeline?.hasLater === false && timeline.items.findLast(({ act }) => act === 'close' || act === 'open')?.act === 'close';
+  }
+
   /** The user has read up to here. */
   get position() {
     return Math.max(this.membership.position, ...this.#commands.map(({ kind, fields }) => (kind === 'read' && fields.seq) || 0));
@@ -154,6 +160,14 @@ export class Conversation {
     this.#cancelWait?.();
     this.#cancelWait = null;
     this.#shrink();
+  }
+
+  /** Call it when a view has shown why the room cannot be opened. */
+  discardRejectedJoin() {
+    const { queue } = this.connection.store;
+    const isShown = this.membership.ending !== null;
+    const joins = queue.entries.filter(({ room, command, rejection }) => room === this.room && command?.kind === 'join' && rejection);
+    if (isShown) for (const join of joins) queue.remove(join);
   }
 
   /** Opens the room as soon as that is possible. Call it when its membership has changed. */

@@ -15,6 +15,9 @@ const FORMER_NAMES_MAX = 200;
 /** @param {string} user Returns whether the id tells a reader nothing. */
 export const isOpaque = user => /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(user);
 
+/** @param {string} user Returns as much of the id as tells two namesakes apart. */
+export const shortId = user => (isOpaque(user) ? user.slice(0, 6) : user);
+
 export class Profiles {
   /** Increases whenever a profile changes. */
   version = 0;
@@ -61,7 +64,7 @@ export class Profiles {
     const { displayName, ambiguous, locked } = this.cached(user);
     if (isOpaque(displayName || user)) return t('User {id}', { id: user.slice(0, 6) });
     const plain = displayName || user;
-    const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${user})` : plain;
+    const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${shortId(user)})` : plain;
     return locked ? t('{name} (locked)', { name }) : name;
   }
 
@@ -89,7 +92,8 @@ export class Profiles {
   userNamed(name) {
     const typed = folded(name.trim());
     if (this.all.some(({ user }) => folded(user) === typed)) return name;
-    const named = this.all.filter(({ user, displayName }) => [displayName, `${displayName} (${user})`].map(folded).includes(typed));
+    const named = this.all.filter(({ user, displayName }) =>
+      [displayName, `${displayName} (${shortId(user)})`].map(folded).includes(typed));
     return named.length === 1 ? named[0].user : name;
   }
 

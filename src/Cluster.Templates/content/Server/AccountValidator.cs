@@ -15,6 +15,7 @@ public sealed class AccountValidator(Accounts accounts, IdentityErrorDescriber e
     [
         Assistant.Profile.DisplayName,
         Lobby.Owner.DisplayName,
+        "System",
         "Deleted account",
     ];
 

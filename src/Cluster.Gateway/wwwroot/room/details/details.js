@@ -60,6 +60,7 @@ export class Details {
       naming: element('form', { id: 'naming' }, ...labelled(t('Title'), this.#fields.title), ...labelled(t('Topic'), this.#fields.topic),
         element('button', { class: 'plain' }, t('Change'))),
       block: button('', () => act(() => acts.block(!this.#isBlocked)), { id: 'block', class: 'plain danger' }),
+      reopen: button(t('Open the room again'), () => act(() => acts.do('open')), { id: 'reopen', class: 'plain' }),
       leave: button('', node => this.#leave(node), { id: 'leave', class: 'plain danger' }),
       remove: button(t('Delete the room'), node => this.#delete(node), { id: 'delete', class: 'plain danger' }),
     };
@@ -68,7 +69,7 @@ export class Details {
       element('div', { class: 'details' }, parts.invite, this.#members.node, this.#choice.node, parts.naming,
         element('div', { class: 'ways-out' },
           link && button(t('Copy a link'), node => copyLink(node, words, link(room)), { class: 'plain' }),
-          parts.block, parts.leave, parts.remove)));
+          parts.reopen, parts.block, parts.leave, parts.remove)));
     this.#whom = completePerson(whom, () => conversation.client, words);
     this.node.addEventListener('keydown', event => {
       if (event.key === 'Escape' && !event.defaultPrevented && !isComposing(event)) listener.close();
@@ -112,6 +113,7 @@ export class Details {
     }
     this.#members.node.hidden = isDirect;
     invite.hidden = isDirect || role === 'guest';
+    this.#parts.reopen.hidden = role !== 'owner' || !context.conversation.isClosed;
     bans.hidden = naming.hidden = !mayModerate;
     block.hidden = !isDirect || addressOf(room).name === me;
     remove.hidden = isDirect || role !== 'owner' || !offersOf(client).deletesRooms;
@@ -161,13 +163,14 @@ export class Details {
 
   /** @param {HTMLElement} opener */
   async #leave(opener) {
-    const { conversation: { kind, room, acts, me }, act, words } = this.#context;
+    const { conversation: { kind, room, acts, me, isClosed }, act, words } = this.#context;
     const { t } = words;
     const isLastOwner = this.#entry.role === 'owner' && this.#members.lacksHeirOf(me);
     const values = { room: this.#label };
     const question = isLastOwner ? t('Leave {room}? It will have no owner, unless you appoint one first.', values)
-      : t('Leave {room}? You can come back only when somebody invites you.', values);
-    if ((kind === 'private' || isLastOwner) && await ask(opener, words, question, t('Leave')) !== 'yes') return;
+      : isClosed ? t('Leave {room}? It is closed, so you cannot come back.', values)
+        : t('Leave {room}? You can come back only when somebody invites you.', values);
+    if ((kind === 'private' || isLastOwner || isClosed) && await ask(opener, words, question, t('Leave')) !== 'yes') return;
     if (act(() => acts.leave())) this.#listener.left(room);
   }
 

@@ -74,7 +74,7 @@ export class Search {
     this.#more = button(t('Show more'), () => this.#find(this.#query, this.#before), { class: 'plain', hidden: '' });
     this.node = element('div', { part: 'search', class: 'search' }, this.#form, this.#facts, this.#list, this.#more);
     this.#stop = byArrows(this.#list, 'button', this.#input);
-    const authorOf = completePerson(author, () => store.connection.client, words);
+    const authorOf = completePerson(author, () => store.connection.client, words, () => store.connection.profiles.all);
     const begin = (/** @type {Event} */ event) => {
       event.preventDefault();
       const text = this.#input.value.trim();

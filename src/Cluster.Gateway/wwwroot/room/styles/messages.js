@@ -42,6 +42,7 @@ progress { width: 6em; accent-color: var(--_accent); }
 .reason { font-size: var(--_small); color: var(--_error); text-align: end; overflow-wrap: anywhere; }
 
 .text { white-space: pre-wrap; }
+.text[data-long] { display: block; max-height: 24em; overflow-y: auto; }
 .text :is(pre, blockquote, ul, ol, .table, .heading, hr) { margin: .35em 0; }
 .text blockquote { padding-inline-start: .6em; border-inline-start: 3px solid #8888; }
 .text :is(ul, ol) { padding-inline-start: 1.7em; }

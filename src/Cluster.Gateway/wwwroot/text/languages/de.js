@@ -227,6 +227,10 @@ export default {
   'Your threads': 'Ihre Threads',
   '{count} thread|{count} threads': '{count} Thread|{count} Threads',
   '{name} is already in this room.': '{name} ist schon in diesem Raum.',
+  'You have blocked the author of that message.': 'Sie haben die Person blockiert, die diese Nachricht geschrieben hat.',
+  'Open the room again': 'Raum wieder öffnen',
+  'Leave {room}? It is closed, so you cannot come back.':
+    '{room} verlassen? Der Raum ist geschlossen, Sie können also nicht zurückkehren.',
   'error Banned': 'Sie sind aus diesem Raum verbannt.',
   'error RoomDeleted': 'Der Raum wurde gelöscht.',
   'error FilesLost': 'Die Seite wurde vor dem Hochladen geschlossen. Hängen Sie die Dateien erneut an.',
