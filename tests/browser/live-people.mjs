@@ -71,11 +71,11 @@ export const peopleCases = {
     await bob.join(`${room}-old`);
     await bob.do(`${room}-old`, 'close');
     const { page, part } = await open('ann');
-    await page.evaluate(`chat.room = '${room}-old'`);
+    await page.evaluate(`chat.setAttribute('room', '${room}-old')`);
     await part('status', 'The room is closed').waitFor();
-    await page.evaluate(`chat.room = '${room}'`);
+    await page.evaluate(`chat.setAttribute('room', '${room}')`);
     await part('event').first().waitFor();
-    await part('error', 'Not saved').waitFor({ state: 'detached' });
+    await page.getByText('Not saved').waitFor({ state: 'detached' });
   },
 
   async 'choosing an author repeats the search, and a flood or a long number stays in its bubble'({ room, bob, eve, open }) {

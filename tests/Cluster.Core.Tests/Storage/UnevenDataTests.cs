@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.History;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using ActorCluster.Rooms;
@@ -136,6 +137,8 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
             .. JobSchema.Statements(at),
             .. JobSchema.ForTurns(at),
             .. DraftTable.Statements(at),
+            .. ImportTable.Statements(at),
+            .. ImportTable.ByRoom(at),
             .. new ReplyTable(at).Statements,
         ];
         store.Execute(string.Join(';', tables));
@@ -158,6 +161,7 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
             INSERT INTO ac_block SELECT 'star', 'user' || n FROM generate_series(1, 20) n;
             INSERT INTO ac_block VALUES('user4', 'ann');
             INSERT INTO ac_block SELECT 'shy', 'other' || n FROM generate_series(1, {size}) n;
+            INSERT INTO ac_import SELECT 'slack', 'room/' || n, 0, 1, 1, 1 FROM generate_series(1, {size}) n;
             INSERT INTO ac_claims SELECT 'user' || n, 'data' FROM generate_series(1, {size}) n;
             INSERT INTO ac_display_name SELECT 'user' || n, 'User ' || n FROM generate_series(1, {size}) n;
             INSERT INTO ac_notify VALUES('room/{Hall}', 'user2', {(int)NotifyLevel.All}, 0);

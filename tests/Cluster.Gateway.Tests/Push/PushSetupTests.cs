@@ -141,8 +141,12 @@ public sealed class PushSetupTests(ITestOutputHelper output)
         }
         app.MayNotRead["forbidden"] = true;
 
+        // The two reports of the member count as one.
+        var reports = app.Get<ActorCluster.Reports.IReports>();
+        var said = await app.Rooms.SayAsync("lobby", "subject", "Cheap coins");
+        await reports.ReportMessageAsync("lobby", "reporter", said.Seq, "Spam");
         foreach (var reason in (string[])["Spam", "Rude"])
-            await app.Get<ActorCluster.Reports.IReports>().ReportUserAsync("lobby", "reporter", "subject", reason);
+            await reports.ReportUserAsync("lobby", "reporter", "subject", reason);
 
         await Eventually.IsAsync("the owner's push", () => devices["owner"].Requests > 0, app.Logged);
         await Task.WhenAll(devices.Keys.Select(app.SettleAsync));
