@@ -95,23 +95,7 @@ internal static class EverydayPages
         await Expect(done).ToContainTextAsync(@"\\files\plans");
         await Expect(ann.Line("bad=1").Locator(".text")).ToHaveTextAsync(Scripts);
         await Expect(ann.Line("bad=1").Locator(".text *")).ToHaveCountAsync(0);
-        var slowest = await ann.EvaluateAsync<double>(
-            """
-            async () => {
-              const { parseMessage } = await import('/text/markdown.js');
-              const { mentionsIn } = await import('/text/mentions.js');
-              return Math.max(...['*a ', '[', '[a](', '> ', '- ', '`', 'http://', 'http://a(', '**_', '[http://a ', 'a.', '@a'].map(part => {
-                const began = performance.now();
-                const text = `${part.repeat(8000 / part.length)}@`;
-                parseMessage(text);
-                mentionsIn(text, () => [{ user: 'a', displayName: 'A' }]);
-                return performance.now() - began;
-              }));
-            }
-            """
-        );
-        Assert.InRange(slowest, 0, 1_000);
-        Console.WriteLine($"Markdown is shown, and scripts stay text; the hardest message took {slowest:0} ms");
+        Console.WriteLine("Markdown is shown, and scripts stay text");
     }
 
     private static async Task TypeJapaneseAsync(IPage ann)

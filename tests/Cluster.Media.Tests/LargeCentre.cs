@@ -37,7 +37,14 @@ internal sealed class LargeCentre : IOperator
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
         builder.Services.AddSingleton<IOperator, LargeCentre>().AddRouting().AddClusterGateway();
-        builder.Services.Remove(builder.Services.Last(service => service.ServiceType == typeof(IHostedService))); // It would ask for a node.
+
+        // They would ask for a node.
+        var ours = builder.Services.Where(service =>
+            service.ServiceType == typeof(IHostedService)
+            && service.ImplementationType?.Namespace?.Split('.') is ["ActorCluster", ..]
+        );
+        foreach (var service in ours.ToList())
+            builder.Services.Remove(service);
         builder.Services.AddAuthorizationBuilder().AddPolicy("all", policy => policy.RequireAssertion(_ => true));
         await using var app = builder.Build();
         app.MapClusterCentre("all");

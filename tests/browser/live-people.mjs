@@ -51,6 +51,7 @@ export const peopleCases = {
 
     await ann.part('blocks').click();
     await press(ann.part('dialog'), `Unblock: ${eve.user}`);
+    await ann.part('dialog').getByText('Lifted').waitFor();
     await press(ann.part('dialog'), 'Close');
     for (const trace of traces) await trace.waitFor();
     await ann.part('room', 'Cheap coins').click();
@@ -76,6 +77,45 @@ export const peopleCases = {
     await page.evaluate(`chat.setAttribute('room', '${room}')`);
     await part('event').first().waitFor();
     await page.getByText('Not saved').waitFor({ state: 'detached' });
+  },
+
+  async 'addresses and the reader’s rooms are links, and underscores stay in URLs and names'({ room, bob, open }) {
+    await bob.say(room, `See www.example.org/a. (ann@example.org) #${room} #other https://example.org/p_ _https://example.org/q_ @_a_b_`);
+    const { part } = await open('ann', 'markdown links');
+    await part('text').locator('a', { hasText: `#${room}` }).waitFor();
+    const hrefs = await part('text').locator('a').evaluateAll(links => links.map(({ href }) => href.replace(/.*#/, '#')));
+    assert.deepEqual(hrefs,
+      ['https://www.example.org/a', 'mailto:ann@example.org', `#room=${room}`, 'https://example.org/p_', 'https://example.org/q']);
+    assert.ok((await part('text').textContent()).endsWith(' @_a_b_'));
+  },
+
+  async 'the author learns that a call to everybody notifies nobody'({ open }) {
+    const { page, part } = await open('ann');
+    await part('input').fill('@channel the meeting is cancelled');
+    await page.getByText('@channel notifies nobody.').waitFor();
+  },
+
+  async 'a thread that a blocked user has begun opens'({ room, bob, eve, open, connect }) {
+    const ann = await connect('ann');
+    await ann.join(room);
+    const root = await eve.say(room, 'Cheap coins');
+    await bob.say(room, 'Please stop', { reply: root.seq });
+    await ann.block(eve.user);
+    const { part } = await open('ann');
+    await part('quote').click();
+    await part('panel', 'Please stop').waitFor();
+    assert.equal(await part('message', 'Cheap coins').count(), 0);
+  },
+
+  async 'both badges leave room for a short name'({ room, bob, open, connect }) {
+    const ann = await connect('ann');
+    await bob.create(`${room}-b`, { title: 'Design team' });
+    await ann.join(`${room}-b`);
+    for (let count = 0; count < 12; count++) await bob.say(`${room}-b`, `Look, @${ann.user}`);
+    const { page, part } = await open('ann');
+    await page.locator('actor-cluster-room-list').evaluate(list => { list.style.width = '290px'; });
+    await part('mentions', '@12').waitFor();
+    assert.ok(await part('label', 'Design team').evaluate(label => label.scrollWidth <= label.clientWidth));
   },
 
   async 'choosing an author repeats the search, and a flood or a long number stays in its bubble'({ room, bob, eve, open }) {

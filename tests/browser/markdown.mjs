@@ -5,6 +5,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { codeIn } from '../../src/Cluster.Gateway/wwwroot/text/code.js';
 import { parseMessage } from '../../src/Cluster.Gateway/wwwroot/text/markdown.js';
+import { referencesIn } from '../../src/Cluster.Gateway/wwwroot/text/links.js';
+import { mentionsIn } from '../../src/Cluster.Gateway/wwwroot/text/mentions.js';
 import { plainText } from '../../src/Cluster.Gateway/wwwroot/text/nodes.js';
 import { runCases } from './cases.mjs';
 
@@ -137,6 +139,18 @@ await runCases({
 
   'the plain text has the lines without their markers'() {
     assert.equal(plainText(parseMessage('> **a**\nb `c`\n```js\nd\n```\n[e](https://f.org)')), 'a\nb c\nd\ne');
+  },
+
+  'no message takes a second, with its mentions and references'() {
+    const parts = ['*a ', '[', '[a](', '> ', '- ', '`', 'http://', 'http://a(', '**_', '[http://a ', 'a.', '@a', 'www.a ', 'a@a.', '#a '];
+    for (const part of parts) {
+      const began = performance.now();
+      const text = `${part.repeat(8000 / part.length)}@`;
+      parseMessage(text);
+      mentionsIn(text, () => [{ user: 'a', displayName: 'A' }]);
+      Array.from(referencesIn(text, () => '#'));
+      assert.ok(performance.now() - began < 1000, part);
+    }
   },
 
   'the time grows no faster than the text'() {

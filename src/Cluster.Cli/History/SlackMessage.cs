@@ -36,6 +36,7 @@ internal sealed record SlackMessage(JsonElement Json, ArchivePlace Place)
         (Subtype, Json.Text("bot_id"), Json.Text("text")?.Split('|', '>')) switch
         {
             ("bot_add", { } bot, [_, var integration, ""]) => new(bot, integration),
+            _ when Author == "USLACKBOT" => new(Author, "Slackbot"), // The list of users lacks it.
             _ when Webhook is var (bot, name) => new(Author!, name) { Aliases = [bot] },
             _ when Author is { } author
                     && (

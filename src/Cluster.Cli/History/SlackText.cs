@@ -91,7 +91,7 @@ internal sealed partial class SlackText(IReadOnlyDictionary<string, string> name
             ```(?<block>(?s:.+?))```
             | `[^`\n]+`
             | {{Tag}}
-            | :(?<emoji>[a-z0-9_+'-]{1,80}(?:::skin-tone-[2-6])?):
+            | (?!(?<=\d):\d+:\d):(?<emoji>[a-z0-9_+'-]{1,80}(?:::skin-tone-[2-6])?):
             | (?<![\w*])\*(?=[^\s*])[^*\n`]*(?<=\S)\*(?![\w*])
             | (?<![\w\\])_(?=[^\s_])(?:[^_\n`<:]|<[@\#][\w.-]+>)*(?<=\S)_(?!\w)
             | (?<![\w~])~(?=[^\s~])[^~\n`]*(?<=\S)~(?![\w~])

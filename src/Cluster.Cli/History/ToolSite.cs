@@ -12,6 +12,9 @@ namespace ActorCluster.Cli.History;
 /// <summary>What the tool finds in the database of an export or an import.</summary>
 internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables, EventRetention Retention)
 {
+    /// <inheritdoc cref="HistorySite.Accounts" />
+    public IReadOnlySet<string>? Accounts { get; private init; }
+
     /// <summary>Whether no node and no import has used the database.</summary>
     public bool IsNew => Tables.Count == 0;
 
@@ -48,7 +51,7 @@ internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables,
     {
         var journal = new RoomJournal(Store, () => Retention);
         FileOption.Configure(parseResult, journal.Files.Contents);
-        return new(journal, new JournalStore(Store), Retention, DateTimeOffset.UtcNow);
+        return new(journal, new JournalStore(Store), Retention, DateTimeOffset.UtcNow) { Accounts = Accounts };
     }
 
     private static ToolSite WithoutNodes(StoreAddress store, EventRetention? last)
@@ -73,9 +76,22 @@ internal sealed record ToolSite(StoreAddress Store, IReadOnlySet<string> Tables,
         return site with
         {
             Tables = view.Tables,
+            Accounts = await AccountsAsync(view).ConfigureAwait(false),
             Retention = EventRetention.LongestOf([
                 .. running.Select(node => EventRetention.AnnouncedIn(node.Roles)).OfType<EventRetention>(),
             ]) ?? site.Retention,
         };
+    }
+
+    /// <summary>Returns the ids of ASP.NET Core Identity's accounts, if a member shows that they are the users' ids.</summary>
+    private static async Task<HashSet<string>?> AccountsAsync(StoreView view)
+    {
+        if (!view.Tables.IsSupersetOf(["AspNetUsers", RoomSchema.Members]))
+            return null;
+        var select = $"""SELECT CAST("Id" AS TEXT) FROM {view.Address.Table("\"AspNetUsers\"")}""";
+        var member = $"SELECT 1 FROM {view.Address.Table(RoomSchema.Members)} WHERE user_name IN ({select}) LIMIT 1";
+        return await view.Db.ScalarAsync(member).ConfigureAwait(false) is null
+            ? null
+            : [.. await view.Db.ReadAsync(row => row.GetString(0), select).ConfigureAwait(false)];
     }
 }

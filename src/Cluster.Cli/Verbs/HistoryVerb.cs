@@ -185,6 +185,13 @@ internal static class HistoryVerb
             await FileVerbSupport
                 .NoteAsync(parseResult, $"{StoreLocation.Describe(site.Store)} is a new database.")
                 .ConfigureAwait(false);
+        if (users.Ids.Count == 0 && parseResult.GetValue(s_format) is not null)
+            await FileVerbSupport
+                .NoteAsync(
+                    parseResult,
+                    "without --users, everybody keeps the source's id, and no account gets history."
+                )
+                .ConfigureAwait(false);
         if (options.IsDryRun && site.IsNew)
             return await OnEmptyDatabaseAsync(site, empty => ImportAsync(parseResult, empty, path, read, options))
                 .ConfigureAwait(false);

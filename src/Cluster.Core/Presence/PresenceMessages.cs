@@ -29,7 +29,9 @@ internal sealed record PresenceAnnouncement(
 ) : IUserListMessage;
 
 /// <summary>Requests the presence of users. <c>Number</c> correlates the reply.</summary>
-internal sealed record PresenceLookup(string Bucket, long Number, IReadOnlyList<string> Users) : IPresenceMessage;
+internal sealed record PresenceLookup(string Bucket, long Number, IReadOnlyList<string> Users)
+    : IPresenceMessage,
+        Entities.IOnlyReads;
 
 [Flags]
 internal enum StatusParts

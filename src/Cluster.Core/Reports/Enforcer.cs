@@ -17,14 +17,14 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
     private readonly StoreReader _reader = new(journal.Store, connectionsMax: 1);
     private readonly BulkCommands _rooms = new(host);
 
-    /// <summary>Returns the rooms with messages in a removal's period, and the position that precedes those.</summary>
+    /// <summary>Returns the rooms in which a removal finds something, and the position that precedes that.</summary>
     public async Task<(HashSet<string> Rooms, long After)> FindRoomsAsync(string user, ReportDecision removal)
     {
         HashSet<string> rooms = [];
         long? first = null;
-        await foreach (var rows in MessagesAsync(user, removal, after: 0, CancellationToken.None).ConfigureAwait(false))
+        await foreach (var rows in RemovalsAsync(user, removal, after: 0, CancellationToken.None).ConfigureAwait(false))
         {
-            first ??= rows.FirstOrDefault()?.Position;
+            first = rows.Select(row => (long?)row.Position).Append(first).Min();
             rooms.UnionWith(rows.Select(row => row.Room));
         }
 
@@ -42,14 +42,14 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
             .InParallelAsync(work.Bans, room => _rooms.TrySendAsync(room, ban, stop), stop)
             .ConfigureAwait(false);
         if (decision.Deletes && report.Item is { } message)
-            await DeleteAsync(report.Room, [message.Seq]).ConfigureAwait(false);
+            await SendAsync(report.Room, [ErasureRules.Deletion(message.Seq)]).ConfigureAwait(false);
         if (decision.Removes)
         {
-            await foreach (var rows in MessagesAsync(report.User, decision, work.After, stop).ConfigureAwait(false))
+            await foreach (var rows in RemovalsAsync(report.User, decision, work.After, stop).ConfigureAwait(false))
                 await BulkCommands
                     .InParallelAsync(
-                        rows.Where(row => work.Rooms.Contains(row.Room)).GroupBy(row => row.Room, row => row.Seq),
-                        room => DeleteAsync(room.Key, room),
+                        rows.Where(row => work.Rooms.Contains(row.Room)).GroupBy(row => row.Room, row => row.Command),
+                        room => SendAsync(room.Key, room),
                         stop
                     )
                     .ConfigureAwait(false);
@@ -57,16 +57,40 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
 
         await store.FinishAsync(report.Id).ConfigureAwait(false);
 
-        async Task DeleteAsync(string room, IEnumerable<long> seqs)
+        async Task SendAsync(string room, IEnumerable<RoomCommand> commands)
         {
-            foreach (var some in seqs.Chunk(DeletionsAtOnce))
-                await Task.WhenAll(some.Select(seq => _rooms.TrySendAsync(room, ErasureRules.Deletion(seq), stop)))
+            foreach (var some in commands.Chunk(DeletionsAtOnce))
+                await Task.WhenAll(some.Select(command => _rooms.TrySendAsync(room, command, stop)))
                     .ConfigureAwait(false);
         }
     }
 
-    /// <summary>Yields the messages to remove in batches that are large enough to give each room several.</summary>
-    private async IAsyncEnumerable<List<Found>> MessagesAsync(
+    /// <summary>Returns the command that undoes a user's message or reaction; null for another event.</summary>
+    private static RoomCommand? RemovalOf(UserRow row, string user) =>
+        row.Stored.Event switch
+        {
+            SaidEvent { IsDeleted: false } message when message.User == user => ErasureRules.Deletion(row.Seq),
+            ReactedEvent { IsOff: false } added => ErasureRules.Withdrawal(user, added.MessageSeq, added.Emoji),
+            _ => null,
+        };
+
+    private async IAsyncEnumerable<List<Found>> RemovalsAsync(
+        string user,
+        ReportDecision removal,
+        long after,
+        [EnumeratorCancellation] CancellationToken stop
+    )
+    {
+        var formerIds = await new FormerIds(journal.Store, _reader).OfAsync(user).ConfigureAwait(false);
+        foreach (var id in formerIds.Prepend(user))
+        {
+            await foreach (var batch in RemovalsOfIdAsync(id, removal, after, stop).ConfigureAwait(false))
+                yield return batch;
+        }
+    }
+
+    /// <summary>Yields what to remove in batches that are large enough to give each room several.</summary>
+    private async IAsyncEnumerable<List<Found>> RemovalsOfIdAsync(
         string user,
         ReportDecision removal,
         long after,
@@ -84,9 +108,10 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
             after = reached;
             batch.AddRange(
                 from row in found
-                where row.Stored.Event is SaidEvent { IsDeleted: false } message && message.User == user
                 where row.Stored.AtUnixMs >= since && row.Stored.AtUnixMs <= until && ChatRoomRegion.Has(row.Room)
-                select new Found(row.Position, row.Room, row.Seq)
+                let command = RemovalOf(row, user)
+                where command is not null
+                select new Found(row.Position, row.Room, command)
             );
             if (batch.Count < BatchMin)
                 continue;
@@ -97,5 +122,5 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
         yield return batch;
     }
 
-    private sealed record Found(long Position, string Room, long Seq);
+    private sealed record Found(long Position, string Room, RoomCommand Command);
 }

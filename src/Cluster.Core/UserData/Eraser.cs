@@ -134,6 +134,7 @@ internal sealed class Eraser(
             DirectoryNames.Name,
             NotifyChoices.Name,
             NotifyCommands.Name,
+            FormerIds.Name,
         ];
         await WriteAsync([.. tables.Select(DeleteUserRows)], stop).ConfigureAwait(false);
         if (!await TryEmptyLogAsync(stop).ConfigureAwait(false))

@@ -19,11 +19,14 @@ internal static class ErasureRules
             SaidEvent { IsDeleted: false } posted when posted.User == user => [Deletion(row.Seq)],
             SaidEvent posted => posted
                 .Reactions.Where(reaction => reaction.Users.Contains(user))
-                .Select(reaction => new ReactCommand(user, row.Seq, reaction.Emoji, IsOff: true) { IsAdmin = true }),
+                .Select(reaction => Withdrawal(user, row.Seq, reaction.Emoji)),
             _ => [],
         };
 
     public static DeleteCommand Deletion(long seq) => new("", seq) { IsAdmin = true };
+
+    public static ReactCommand Withdrawal(string user, long seq, string emoji) =>
+        new(user, seq, emoji, IsOff: true) { IsAdmin = true };
 
     /// <summary>Returns the event without the user's content, or null if there is nothing to remove.</summary>
     public static StoredEvent? Redact(StoredEvent stored, string user) =>

@@ -37,6 +37,7 @@ internal sealed class UserDataFeature(
         new("push", 1, PushTables.Statements),
         new("reports", 1, ReportTables.Statements),
         new("claims", 1, ClaimTable.Statements),
+        new("former-ids", 1, FormerIds.Statements),
     ];
 
     /// <summary>The capability of nodes that host at least one kind of room.</summary>
@@ -152,7 +153,27 @@ internal sealed class UserDataFeature(
             return;
         }
 
+        await EraseFormerIdsAsync(erasure.User, context, stop).ConfigureAwait(false);
         var notErased = await eraser.EraseContentAsync(node.AdminConnection, stop).ConfigureAwait(false);
         await eraser.RemoveRightsAsync(notErased, stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Each gets a request of its own, so that it is finished after a failure too.</summary>
+    private async Task EraseFormerIdsAsync(string user, NodeContext context, CancellationToken stop)
+    {
+        var table = new ErasureTable(node.Store);
+        var formerIds = new FormerIds(node.Store, new(node.Store, connectionsMax: 1));
+        foreach (var former in await formerIds.OfAsync(user).ConfigureAwait(false))
+        {
+            var erasure = await node
+                .AdminConnection.TransactAsync(async db =>
+                {
+                    await table.RequestAsync(db, former).ConfigureAwait(false);
+                    await db.RunAllAsync([FormerIds.Remove(node.Store, former, user)]).ConfigureAwait(false);
+                    return await table.FindAsync(db, former).ConfigureAwait(false);
+                })
+                .ConfigureAwait(false);
+            await EraseAsync(erasure!, context, stop).ConfigureAwait(false);
+        }
     }
 }

@@ -220,15 +220,23 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
 
     private async Task WriteMessagesAsync(Utf8JsonWriter json, Stream entry, CancellationToken cancel)
     {
-        var rows = new UserRows(journal.Store, _reader, user);
-        var erasedUpTo = await new ErasureTable(journal.Store).ErasedUpToAsync(_reader, user).ConfigureAwait(false);
-        var reactions = new ImportedReactions(user);
+        var formerIds = await new FormerIds(journal.Store, _reader).OfAsync(user).ConfigureAwait(false);
+        json.WriteStartArray();
+        foreach (var id in formerIds.Append(user))
+            await WriteEventsAsync(id, json, entry, cancel).ConfigureAwait(false);
+        json.WriteEndArray();
+    }
+
+    private async Task WriteEventsAsync(string id, Utf8JsonWriter json, Stream entry, CancellationToken cancel)
+    {
+        var rows = new UserRows(journal.Store, _reader, id);
+        var erasedUpTo = await new ErasureTable(journal.Store).ErasedUpToAsync(_reader, id).ConfigureAwait(false);
+        var reactions = new ImportedReactions(id);
         var position = 0L;
         var sinceSent = Stopwatch.StartNew();
-        json.WriteStartArray();
         while (await rows.NextAsync(position, journal.OldestTicks()).ConfigureAwait(false) is var (found, reached))
         {
-            foreach (var row in found.Where(row => ErasureRules.BelongsToCurrentUser(row, user, erasedUpTo)))
+            foreach (var row in found.Where(row => ErasureRules.BelongsToCurrentUser(row, id, erasedUpTo)))
                 ExportJson.WriteEvent(json, row.Room, row.Stored.ToItem(row.Seq), _missingSuffixes);
             found.ForEach(reactions.Add);
             if (reactions.IsFull)
@@ -249,7 +257,6 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
         }
 
         WriteReactions();
-        json.WriteEndArray();
 
         void WriteReactions() => reactions.Take().ForEach(one => ExportJson.WriteEvent(json, one.Room, one.Item));
     }

@@ -80,6 +80,80 @@ public sealed class HistoryTests(ITestOutputHelper output)
         Assert.Equal(ofJoin, (await TestNet.AnswerAsync(() => node.Rooms.JoinAsync("lobby", "b2"))).Refusal);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task What_was_imported_before_a_user_was_mapped_is_theirs_unless_that_id_is_in_use(bool isInUse)
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output) { Settings = (_, options) => options.Inbox.Reports = true };
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var (history, data) = (node.Get<IChatHistory>(), node.Get<IUserData>());
+        var archive = files.Archive(Room("lobby"), Message(1, "bob", "first"), Message(2, "bob", "second"));
+        await history.ImportAsync(archive);
+        if (isInUse)
+            await node.Rooms.JoinAsync("yard", "bob");
+        await history.ImportAsync(archive, new() { Users = new Dictionary<string, string> { ["bob"] = "b2" } });
+
+        await node.Rooms.BlockAsync("ann", "b2");
+        Assert.Equal(["b2", "bob"], await node.Rooms.BlockedAsync("ann"));
+        await node.Rooms.BlockAsync("ann", "b2", isOff: true);
+        Assert.Empty(await node.Rooms.BlockedAsync("ann"));
+
+        using var zip = new MemoryStream();
+        await data.ExportAsync("b2", zip);
+        using var exported = new StreamReader(new ZipArchive(zip).GetEntry("messages.json")!.Open());
+        Assert.Equal(!isInUse, (await exported.ReadToEndAsync()).Contains("first", StringComparison.Ordinal));
+
+        await node.Rooms.SayAsync("lobby", "b2", "third");
+        var reports = node.Get<ActorCluster.Reports.IReports>();
+        var report = await reports.ReportUserAsync("lobby", "ann", "b2", "Spam");
+        await reports.DecideAsync(report, new() { Removes = true, Since = Start.AddSeconds(2) });
+        await TestCluster.UntilAsync("the removal", TextsAsync, texts => texts == (isInUse ? "first second" : "first"));
+
+        Assert.True((await data.EraseAsync("b2")).IsDone);
+        Assert.Equal(isInUse ? "first second" : "", await TextsAsync());
+
+        async Task<string> TextsAsync() =>
+            string.Join(' ', (await node.Rooms.MessagesAsync("lobby")).Select(message => message.Text)).Trim();
+    }
+
+    [Fact]
+    public async Task A_mapping_to_ids_that_no_account_has_is_rejected()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        files.Store = $"sqlite:{net.Store}";
+        await node.Rooms.JoinAsync("yard", "a1");
+        await node.Get<ActorCluster.Membership.NodeState>()
+            .AdminConnection.TransactAsync(db => db.RunAsync("CREATE TABLE AspNetUsers AS SELECT 'a1' AS Id"));
+        var archive = files.Archive(Room("lobby"), Message(1, "ann", "old"));
+
+        var (code, said) = await files.TryImportAsync(archive, "--users", files.Write("users.csv", "ann,A1"));
+
+        Assert.Equal(64, code);
+        Assert.Contains("ann: A1", said, StringComparison.Ordinal);
+        await files.TryImportAsync(archive, "--users", files.Write("users.csv", "ann,a1"));
+        Assert.Equal("a1", (await node.Rooms.MessagesAsync("lobby")).Single().User);
+    }
+
+    [Fact]
+    [Trait(Needs.Name, Needs.Postgres)]
+    public async Task Small_rooms_share_their_commits()
+    {
+        using var server = new PostgresServer();
+        using var files = new HistoryFiles { Store = $"postgres:{server.ConnectionString}" };
+        var lines = Enumerable
+            .Range(1, 200)
+            .SelectMany(n => new[] { Room($"room{n}"), Message(1, "ann", $"{n}a"), Message(2, "bob", $"{n}b") });
+
+        await files.ImportAsync(files.Archive(lines));
+
+        Assert.InRange((long)server.Execute("SELECT count(DISTINCT xmin::text) FROM actorcluster.ac_journal")!, 1, 60);
+        Assert.Equal(400, TextsOf(await files.ExportAsync()).Distinct().Count());
+    }
+
     [Fact]
     public async Task A_room_that_is_in_use_during_an_import_gets_each_message_once()
     {

@@ -35,6 +35,7 @@ public sealed class SlackContentTests : IDisposable
         """ "attachments":[{"is_share":true,"files":[{"name":"Plan","permalink":"https://a.test/2"}]}]""",
         "> [Plan](https://a.test/2)"
     )]
+    [InlineData(""" "text":"10:100:20 :100:" """, "10:100:20 💯")]
     [InlineData(""" "text":"_<@U1>_" """, "*@Ann*")]
     [InlineData(""" "text":"&gt;&gt;&gt; a\nb" """, "> a\n> b")]
     [InlineData(""" "text":"¯\\_(ツ)_/¯" """, @"¯\\\_(ツ)\_/¯")]
@@ -47,6 +48,16 @@ public sealed class SlackContentTests : IDisposable
         await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
 
         Assert.Equal([text, "Hi"], TextsOf(await _files.ExportAsync()));
+    }
+
+    [Fact]
+    public async Task Slackbot_has_its_name()
+    {
+        _files.Write("slack/café/2026-03-02.json", """[{"user":"USLACKBOT","ts":"1772460000.000100","text":"Hi"}]""");
+
+        await _files.ImportAsync(_files.PathOf("slack"), "--format", "slack");
+
+        Assert.Contains(await _files.ExportAsync(), line => $"{line["name"]}" == "Slackbot");
     }
 
     [Fact]

@@ -94,7 +94,9 @@ public abstract class ReportTests(ReportApp app)
             var seq = await app.SayAsync(room, "spammer", "Spam");
             reports[room] = await app.Reports.ReportMessageAsync(room, room == "left" ? "mod" : "vic", seq, "Spam");
         }
-        await app.SayAsync("own", "vic", "About spammer");
+        var about = await app.SayAsync("own", "vic", "About spammer");
+        await app.Rooms.ReactAsync("own", "spammer", about, "💩");
+        await app.Rooms.ReactAsync("own", "mod", about, "👍");
         await app.Rooms.LeaveAsync("left", "spammer");
 
         var since1970 = since.ToUnixTimeMilliseconds();
@@ -104,6 +106,11 @@ public abstract class ReportTests(ReportApp app)
         );
 
         await UntilAsync("Early, About spammer |  | Spam | Spam");
+        await Eventually.IsAsync(
+            "only the moderator's reaction is left",
+            async () => (await app.Rooms.MessagesAsync("own"))[^1].Reactions is [{ Emoji: "👍" }],
+            () => ""
+        );
         Assert.Null((await app.Rooms.InboxOfAsync("mod")).Single(entry => entry.Room == "left").LastMessage);
         Assert.Equal(RoomRefusal.Removed, (await app.Rooms.JoinAsync("left", "spammer")).Refusal);
         Assert.Equal(

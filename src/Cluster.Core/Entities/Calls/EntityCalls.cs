@@ -127,9 +127,7 @@ internal sealed class EntityCalls(
     }
 
     private static string Consequence(PendingCall call) =>
-        call.Message is (EntityRequest and not EntityCall) or Presence.PresenceLookup
-            ? ""
-            : "; the call may have taken effect";
+        call.Message is (EntityRequest and not EntityCall) or IOnlyReads ? "" : "; the call may have taken effect";
 
     private long GiveUpAtMs() => NowMs + (long)limits.AskTimeout.TotalMilliseconds;
 

@@ -157,3 +157,6 @@ internal sealed class StopEntity : INoSerializationVerificationNeeded, IDeadLett
 {
     public static readonly StopEntity Instance = new();
 }
+
+/// <summary>A request to a sharded actor other than an entity, which changes nothing.</summary>
+internal interface IOnlyReads;

@@ -13,4 +13,7 @@ internal sealed record HistorySite(
 {
     /// <inheritdoc cref="ImportTable.IsMissing" />
     public bool LacksImportTable { get; init; }
+
+    /// <summary>The ids of all the application's accounts; null if they are unknown.</summary>
+    public IReadOnlySet<string>? Accounts { get; init; }
 }

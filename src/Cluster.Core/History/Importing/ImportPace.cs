@@ -32,7 +32,7 @@ internal sealed class ImportPace
         if (!_isShared)
             return TimeSpan.Zero;
 
-        // Small rooms share a pause. The reads between their commits leave the database to others.
+        // Small commits share a pause. The reads between them leave the database to others.
         _rowsSincePause += Math.Max(rows, 1);
         if (_rowsSincePause < SharedEventsMax)
             return TimeSpan.Zero;

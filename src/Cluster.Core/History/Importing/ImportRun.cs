@@ -13,6 +13,7 @@ namespace ActorCluster.History;
 internal sealed class ImportRun
 {
     private const int NamesPerCommit = 200;
+    private const int RoomsPerCommit = 50;
 
     /// <summary>
     /// Shorter than an erasure takes, so that no batch is committed after the erasure has passed its rows.
@@ -24,6 +25,10 @@ internal sealed class ImportRun
     private readonly RoomReplay _replay;
     private readonly List<(string User, string Name)> _names = [];
     private readonly UserMapping _users;
+    private readonly ImportCommits _commits;
+
+    /// <summary>The room that is being read, and the small ones before it, which will share their commits.</summary>
+    private readonly List<RoomImport> _unfinished = [];
     private Stopwatch? _sinceErased;
 
     /// <summary>Whether a room of the source was imported before.</summary>
@@ -42,7 +47,8 @@ internal sealed class ImportRun
         _reader = new(Journal.Store, connectionsMax: 1);
         _replay = new(Journal.Store, _reader);
         Imports = new(Journal.Store, _reader) { IsMissing = site.LacksImportTable };
-        Writer = options.IsDryRun ? null : new(site, Imports, folder, Pace);
+        _commits = new(site, Pace);
+        Writer = options.IsDryRun ? null : new(site, Imports, folder, _commits);
         Limits = new(site.Retention, site.Now, options.SkipsExpired);
         Tally = new(options.Progress, options.IsDryRun);
         _users = new(options.Users, Tally, earlierIdsOf) { MergesUsers = options.MergesUsers };
@@ -87,6 +93,7 @@ internal sealed class ImportRun
         [
             report.Files > 0 ? await check.FileStoreFaultAsync().ConfigureAwait(false) : null,
             check._continuesEarlier ? check._users.ConflictWithEarlier(check.Limits.Erased) : null,
+            check._users.DoubtOnIds(site.Accounts),
             options.TrustsAddresses ? null : check._users.DoubtOnAddresses(options.Names),
         ];
         List<string> obstacles = [.. possible.OfType<string>()];
@@ -104,9 +111,11 @@ internal sealed class ImportRun
         )
             throw new HistoryException($"Nothing was imported, because history would be lost. {note}");
         var run = new ImportRun(site, folder, options, earlierIdsOf);
-        foreach (var users in check._users.Mapped.Chunk(NamesPerCommit))
-            await run.Writer!.WriteAsync([.. users.Select(user => mapped.Add(user.Key, user.Value))], cancel)
-                .ConfigureAwait(false);
+        var late = check._continuesEarlier ? check._users.NewlyMapped : [];
+        var rows = late.Select(user => FormerIds.Add(site.Journal.Store, user.Key, user.Value))
+            .Concat(check._users.Mapped.Select(user => mapped.Add(user.Key, user.Value)));
+        foreach (var some in rows.Chunk(NamesPerCommit))
+            await run.Writer!.WriteAsync(some, cancel).ConfigureAwait(false);
         return await run.PassAsync(read(folder), site.Now, cancel).ConfigureAwait(false);
     }
 
@@ -164,9 +173,14 @@ internal sealed class ImportRun
                     _users.CountAuthor(entry);
                     break;
                 case ArchiveRoom next:
-                    await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
+                    if (
+                        Writer is null
+                        || _unfinished.Count == RoomsPerCommit
+                        || _unfinished.Sum(one => one.Size) >= Pace.EventsMax
+                    )
+                        await FinishRoomsAsync(cancel).ConfigureAwait(false);
                     await WriteNamesAsync(cancel).ConfigureAwait(false);
-                    room = await OpenAsync(check.Check(next)).ConfigureAwait(false);
+                    _unfinished.Add(room = await OpenAsync(check.Check(next)).ConfigureAwait(false));
                     _users.NoteMembers(next);
                     break;
                 case ArchiveUser user:
@@ -184,10 +198,18 @@ internal sealed class ImportRun
             }
         }
 
-        await (room?.FinishAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
+        await FinishRoomsAsync(cancel).ConfigureAwait(false);
         await WriteNamesAsync(cancel).ConfigureAwait(false);
         _users.Finish(Options.Heading);
         return Tally.ToReport();
+    }
+
+    private async Task FinishRoomsAsync(CancellationToken cancel)
+    {
+        await _commits
+            .RunTogetherAsync(_unfinished.Select<RoomImport, Func<Task>>(room => () => room.FinishAsync(cancel)))
+            .ConfigureAwait(false);
+        _unfinished.Clear();
     }
 
     private async Task<RoomImport> OpenAsync((string Key, ArchiveRoom Room) given)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Files;
 using ActorCluster.Persistence;
@@ -12,18 +11,10 @@ namespace ActorCluster.History;
 /// An import writes as another owner of the room would, so it needs no node. The journal's unique key fences it and the
 /// room's actor off from each other: whichever is second loads the room again.
 /// </remarks>
-internal sealed class ImportWriter(HistorySite site, ImportTable imports, ArchiveFolder folder, ImportPace pace)
+internal sealed class ImportWriter(HistorySite site, ImportTable imports, ArchiveFolder folder, ImportCommits commits)
 {
     private readonly RoomJournal _journal = site.Journal;
     private readonly SnapshotRows _snapshots = new(site.Journal.Store);
-    private readonly StoreReader _reader = new(site.Journal.Store, connectionsMax: 1);
-
-    private readonly StoreStatement _lastPosition = new(
-        $"SELECT coalesce(max(ordering), 0) FROM {site.Journal.Store.Table(JournalSchema.Journal)}"
-    )
-    {
-        IsLookup = true,
-    };
 
     /// <summary>The uploads for the current batch, which its next attempt reuses.</summary>
     private readonly Dictionary<ArchiveFile, RoomFile> _uploads = new(ReferenceEqualityComparer.Instance);
@@ -65,13 +56,15 @@ internal sealed class ImportWriter(HistorySite site, ImportTable imports, Archiv
         var snapshot = RoomWire.Serialize(room.Memory.Save(new DateTimeOffset(now).ToUnixTimeMilliseconds()));
         statements.AddRange(_snapshots.Replace(room.Id, room.Memory.Head, now, snapshot));
         statements.Add(imports.Record(room, batch.LastId));
-        await WriteAsync(new EventsWork(room.Id, entries, requiresPredecessor: true, cancel, statements))
+        await commits
+            .WriteAsync(new EventsWork(room.Id, entries, requiresPredecessor: true, cancel, statements))
             .ConfigureAwait(false);
-        _uploads.Clear();
+        if (events.Exists(planned => planned.Files is [_, ..]))
+            _uploads.Clear();
     }
 
     public Task WriteAsync(IReadOnlyList<StoreStatement> statements, CancellationToken cancel) =>
-        WriteAsync(new StatementWork(statements, cancel) { ExpectedRows = statements.Count });
+        commits.WriteAsync(new StatementWork(statements, cancel) { ExpectedRows = statements.Count });
 
     /// <summary>
     /// Applies a change to its message, and returns the message as it was; null if the change does nothing.
@@ -87,16 +80,6 @@ internal sealed class ImportWriter(HistorySite site, ImportTable imports, Archiv
         var after = change.Apply(message, seq);
         messages[change.MessageSeq] = row with { Event = after };
         return ReferenceEquals(after, message) ? null : row;
-    }
-
-    private async Task WriteAsync(StoreWork work)
-    {
-        var began = Stopwatch.GetTimestamp();
-        await site.Writer.WriteAsync(work).ConfigureAwait(false);
-        var took = Stopwatch.GetElapsedTime(began);
-        var last = await _reader.ReadAsync(_lastPosition, row => row.GetInt64(0)).ConfigureAwait(false);
-        var pause = pace.PauseAfter(work is EventsWork ? work.Rows : 0, last[0], took, Stopwatch.GetElapsedTime(0));
-        await Task.Delay(pause).ConfigureAwait(false);
     }
 
     private async Task<StoredEvent> WithFilesAsync(

@@ -22,8 +22,14 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     private readonly List<ArchiveEntry> _pending = [];
     private int _characters;
     private int _files;
+    private long _entries;
     private long _lastId;
     private bool _hasChanged;
+
+    /// <summary>
+    /// About how many events the room has, where long texts count as several. Waiting files make it large.
+    /// </summary>
+    public long Size => _files > 0 ? int.MaxValue : 1 + room.Wanted.Members!.Count + _entries + (_characters >> 8);
 
     /// <summary>Why the whole room is left out; null if it is not.</summary>
     private Reason? Objection =>
@@ -34,6 +40,7 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     public Task AddAsync(ArchiveEntry entry, CancellationToken cancel)
     {
         _pending.Add(entry);
+        _entries++;
         _lastId = entry.Id;
         _characters += (entry.Text?.Length ?? 0) + (entry.Data?.Length ?? 0);
         _files += entry.Files?.Count ?? 0;

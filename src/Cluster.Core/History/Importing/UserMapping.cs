@@ -60,6 +60,9 @@ internal sealed class UserMapping
     /// <summary>The users who were seen and have got another id.</summary>
     public IEnumerable<KeyValuePair<string, string>> Mapped => _ids.Where(user => user.Key != user.Value);
 
+    /// <summary>Those of them whom no earlier import has mapped.</summary>
+    public IEnumerable<KeyValuePair<string, string>> NewlyMapped => Mapped.Where(user => !EarlierIdsOf(user.Key).Any());
+
     /// <summary>Returns the id if it is valid here.</summary>
     public static string Validate(string? id, ArchivePlace place) =>
         id is not null && ChatNames.IsUser(id)
@@ -95,7 +98,7 @@ internal sealed class UserMapping
         _unused.Remove(key);
         if (key.Contains('@', StringComparison.Ordinal) && !key.Equals(user, StringComparison.OrdinalIgnoreCase))
             _addresses[user] = key;
-        foreach (var former in (_earlierIdsOf?.Invoke(user) ?? []).Append(user).Where(former => former != id))
+        foreach (var former in EarlierIdsOf(user).Append(user).Where(former => former != id))
             _successors[former] = id;
         return _ids[user] = id;
     }
@@ -118,17 +121,25 @@ internal sealed class UserMapping
     /// <summary>Returns the question about those who would get private history by an address; null if nobody would.</summary>
     public string? DoubtOnAddresses(IReadOnlyDictionary<string, string> namesHere)
     {
-        var rows = _confidants
-            .Order(StringComparer.Ordinal)
-            .Take(ListedMax)
-            .Select(user => $"{_addresses[user]}: {namesHere.GetValueOrDefault(_ids[user], _ids[user])}");
-        return _confidants.Count == 0
-            ? null
-            : "These accounts would get private history by their email address alone, which anybody may have "
-                + "registered. Check that each is that person's. Then pass --trust-addresses, or set TrustsAddresses."
-                + $"\n{string.Join('\n', rows)}"
-                + (_confidants.Count > ListedMax ? $"\nand {_confidants.Count - ListedMax:N0} more" : "");
+        return Listing(
+            "These accounts would get private history by their email address alone, which anybody may have "
+                + "registered. Check that each is that person's. Then pass --trust-addresses, or set TrustsAddresses.",
+            _confidants
+                .Order(StringComparer.Ordinal)
+                .Select(user => $"{_addresses[user]}: {namesHere.GetValueOrDefault(_ids[user], _ids[user])}")
+        );
     }
+
+    /// <summary>Returns the objection to new ids that belong to nobody; null if there are none.</summary>
+    /// <param name="accounts">The ids of all accounts; null if they are unknown.</param>
+    public string? DoubtOnIds(IReadOnlySet<string>? accounts) =>
+        Listing(
+            "No account in the table AspNetUsers has these ids, and a later import would not change the authors. Give "
+                + "each row the account's exact Id, or remove the row until that person has registered.",
+            from user in Mapped
+            where accounts?.Contains(user.Value) == false && !EarlierIdsOf(user.Key).Contains(user.Value)
+            select $"{_givenBy[user.Value]}: {user.Value}"
+        );
 
     /// <summary>Counts an entry of the source, after <see cref="IdOf"/> has seen its user.</summary>
     public void CountAuthor(ArchiveEntry entry)
@@ -143,20 +154,16 @@ internal sealed class UserMapping
     /// </summary>
     public string? ConflictWithEarlier(IReadOnlySet<string> erased)
     {
-        List<string> rows =
-        [
-            .. from user in _ids
-            let earlier = _earlierIdsOf?.Invoke(user.Key) ?? []
+        return Listing(
+            "An earlier import gave ids to users whom this one would import again as others. Give its mapping, and keep "
+                + "the rows of deleted accounts. It needs these rows:",
+            from user in _ids
+            let earlier = EarlierIdsOf(user.Key)
             where !earlier.Contains(user.Value)
             from id in earlier
             where _unmapped.Contains(user.Key) || erased.Contains(id)
-            select $"{user.Key},{id}",
-        ];
-        return rows.Count == 0
-            ? null
-            : "An earlier import gave ids to users whom this one would import again as others. Give its mapping, and keep "
-                + $"the rows of deleted accounts. It needs these rows:\n{string.Join('\n', rows.Take(ListedMax))}"
-                + (rows.Count > ListedMax ? $"\nand {rows.Count - ListedMax:N0} more" : "");
+            select $"{user.Key},{id}"
+        );
     }
 
     /// <summary>Reports the users whom the mapping or the source lacks.</summary>
@@ -184,4 +191,13 @@ internal sealed class UserMapping
         if (mapped.Count > ListedMax)
             yield return $"{mapped.Count - ListedMax:N0} more users are mapped.";
     }
+
+    /// <summary>Returns a text with its first rows; null if there are no rows.</summary>
+    private static string? Listing(string text, IEnumerable<string> rows) =>
+        rows.ToList() is { Count: > 0 } all
+            ? string.Join('\n', all.Take(ListedMax).Prepend(text))
+                + (all.Count > ListedMax ? $"\nand {all.Count - ListedMax:N0} more" : "")
+            : null;
+
+    private IEnumerable<string> EarlierIdsOf(string user) => _earlierIdsOf?.Invoke(user) ?? [];
 }

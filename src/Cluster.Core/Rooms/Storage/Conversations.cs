@@ -11,11 +11,13 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
     private const int ListedMax = 1_000;
 
     private readonly string _blocks = store.Table(RoomSchema.Blocks);
+    private readonly string _formerIds = store.Table(RoomSchema.FormerIds);
     private readonly string _hidden = store.Table(RoomSchema.Hidden);
 
     /// <summary>
     /// Returns a page of the users whom a user has blocked, ordered by name and starting <paramref name="after"/> a
-    /// name. If <paramref name="other"/> is given, only that user is checked.
+    /// name. If <paramref name="other"/> is given, only that user is checked. Otherwise their
+    /// former ids are listed too.
     /// </summary>
     /// <exception cref="DbException">The database is unavailable.</exception>
     public Task<List<string>> BlockedByAsync(string user, string other = "", string after = "") =>
@@ -24,6 +26,8 @@ internal sealed class Conversations(StoreAddress store, StoreReader reader)
                 $"""
                 SELECT blocked FROM {_blocks}
                 WHERE user_name = @user {(other.Length == 0 ? "" : "AND blocked = @other")} AND blocked > @after
+                UNION SELECT former FROM {_blocks} b JOIN {_formerIds} f ON f.user_name = b.blocked
+                WHERE b.user_name = @user AND @other = '' AND former > @after
                 ORDER BY blocked LIMIT {ListedMax}
                 """,
                 ("user", user),

@@ -30,6 +30,7 @@ internal static class RoomSchema
     /// and lists.
     /// </summary>
     public const string Blocks = "ac_block";
+    public const string FormerIds = "ac_former_id";
 
     /// <summary>
     /// Conversations that a user has left. They are not listed until the user joins, or they have a message after

@@ -31,6 +31,8 @@ import { mayHaveArrived } from '../outbox/commands.js';
  * @property {() => Item[]} items Returns the items of the list above the composer.
  */
 
+/** Other chats notify a whole room by these. */
+const TO_ALL = /(?<![\w@])@(?:channel|here|everyone|all|room)(?![\p{L}\p{N}_-])/iu;
 const TEXT_MAX = 8000;
 const STREAMED_TEXT_MAX = 32000;
 
@@ -207,7 +209,10 @@ export class Composer {
     const { words } = this.#options;
     const mentioned = conversation?.mentionable?.membersIn(shown) ?? [];
     const names = words.listOf(mentioned, user => conversation?.profiles.nameOf(user, words) ?? user);
-    setText(this.#mentioned, names && t('Mentions {names}', { names }));
+    const [word] = TO_ALL.exec(shown) ?? [];
+    const isVain = word && conversation?.mentionable?.membersIn(word).length === 0;
+    const hints = [names && t('Mentions {names}', { names }), isVain && t('{word} notifies nobody.', { word })];
+    setText(this.#mentioned, hints.filter(Boolean).join(' · '));
     if (!CSS.supports('field-sizing', 'content')) fitToText(this.#input);
   }
 

@@ -221,7 +221,7 @@ function quoteOf({ seq: own, reply = 0, answers }, { conversation, place, keepsT
   const seq = answers ?? reply;
   const quoted = conversation.find(seq);
   const attributes = { part: 'quote', class: 'quote', 'data-key': 'quote' };
-  const reveal = () => (keepsThreadsApart && place === 'room' && quoted ? view.openThread(reply, own) : view.reveal(seq));
+  const reveal = () => (keepsThreadsApart && place === 'room' ? view.openThread(reply, own) : view.reveal(seq));
   if (!quoted || quoted.deleted) return button(t('Reply to an earlier message'), reveal, attributes);
   const label = element('span', {}, isolated(nameOf(quoted.user)), ': ', isolated(excerptOf(quoted, hasMarkdown)));
   if (!answers) label.prepend(`${t('In a thread')} · `);

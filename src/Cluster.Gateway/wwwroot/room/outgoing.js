@@ -102,7 +102,9 @@ export class UnsentBar {
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     this.node.replaceChildren(...lines.map(({ entry, label, mayRetry }) => {
-      const text = entry.command ? entry.command.fields.text : entry.draft.text || entry.fileNames.join(', ');
+      const { whom, text: given } = entry.command?.fields ?? {};
+      const name = whom && store?.connection.profiles.nameOf(whom, words);
+      const text = entry.command ? given || name : entry.draft.text || entry.fileNames.join(', ');
       return element('div', { class: 'bar', ...(entry.command && { part: 'error' }) },
         label && isolated(label), label && ': ', text && element('q', { dir: 'auto' }, text), ' ',
         element('span', {}, ...explained(entry, words)),

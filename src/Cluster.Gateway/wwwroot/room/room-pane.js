@@ -129,8 +129,8 @@ export class RoomPane {
       return;
     }
     if (kind === 'message' && list.reveal(seq)) return;
-    const isBlocked = pager.timeline?.items.some(item => item.seq === seq && conversation.hides(item.user));
-    if (kind === 'message' && isBlocked) notify(t('You have blocked the author of that message.'));
+    const mayBeBlocked = conversation.connection.list.blocked.some(user => conversation.hides(user));
+    if (kind === 'message' && !pager.hasFailed && mayBeBlocked) notify(t('That message was deleted, or you have blocked its author.'));
     else if (kind === 'message' && !pager.hasFailed) notify(t('There is no such message, or it was deleted.'));
     list.scrollToEnd();
   }

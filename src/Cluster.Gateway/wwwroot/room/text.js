@@ -3,7 +3,7 @@
 import { isOwnLink } from './address.js';
 import { element, isolated } from './dom.js';
 import { withEmoji } from '../text/emoji.js';
-import { urlsIn } from '../text/links.js';
+import { referencesIn, urlsIn } from '../text/links.js';
 import { parseMessage } from '../text/markdown.js';
 import { mentionsIn } from '../text/mentions.js';
 import { plainText } from '../text/nodes.js';
@@ -141,14 +141,32 @@ function listOf({ isOrdered, children }, context) {
  * @param {string} text
  * @param {TextContext} context
  */
-function withMentions(text, { conversation: { isChatRoom, profiles }, hasMarkdown, nameOf, at }) {
+function withMentions(text, context) {
+  const { conversation: { isChatRoom, profiles }, nameOf, at } = context;
   const mentions = isChatRoom ? mentionsIn(text, () => profiles.knownAt(at)) : [];
-  const prose = (/** @type {string} */ part) => (hasMarkdown ? withEmoji(part) : part);
   let end = 0;
   const parts = mentions.flatMap(({ users, from, to }) => {
-    const before = prose(text.slice(end, from));
+    const before = withReferences(text.slice(end, from), context);
     end = to;
-    return [before, isolated(text.slice(from, to), { part: 'mention', class: 'at', title: users.map(nameOf).join(', ') })];
+    return [...before, isolated(text.slice(from, to), { part: 'mention', class: 'at', title: users.map(nameOf).join(', ') })];
   });
+  return [...parts, ...withReferences(text.slice(end), context)];
+}
+
+/**
+ * A room is linked only if the user is in it, because opening another would join or create it.
+ * @param {string} text
+ * @param {TextContext} context
+ */
+function withReferences(text, context) {
+  const { conversation: { connection: { list } }, hasMarkdown, link } = context;
+  const prose = (/** @type {string} */ part) => (hasMarkdown ? withEmoji(part) : part);
+  /** @type {(Node | string)[]} */
+  const parts = [];
+  let end = 0;
+  for (const { href, from, to } of referencesIn(text, room => (list.all.get(room)?.isMember ? link?.(room, 0) : undefined))) {
+    parts.push(prose(text.slice(end, from)), ...[drawn({ type: 'link', href, text: text.slice(from, to) }, context)].flat());
+    end = to;
+  }
   return [...parts, prose(text.slice(end))];
 }

@@ -25,7 +25,11 @@ export async function showUndoList(opener, profiles, words, { title, label, user
     const name = profiles.nameOf(user, words);
     /** @type {HTMLElement} */
     const line = element('li', {}, isolated(name), button(label, node => {
-      const show = (/** @type {boolean} */ isUndone) => line.classList.toggle('undone', node.disabled = isUndone);
+      const show = (/** @type {boolean} */ isUndone) => {
+        line.classList.toggle('undone', node.disabled = isUndone);
+        node.textContent = isUndone ? words.t('Lifted') : label;
+        node.ariaLabel = `${node.textContent}: ${name}`;
+      };
       const outcome = undo(user);
       show(outcome !== null);
       outcome?.catch(() => show(false));

@@ -8,12 +8,15 @@ import { urlAt } from './links.js';
 /** The parser drops what is nested this deeply. */
 export const DEPTH_MAX = 24;
 
+const NAME_START = /(?:@_{1,8}|(?<!\S)\\\\)(?=[\p{L}\p{N}])/uy;
+const UNDERSCORE = 0x5f;
 const TARGET = /^(?:https?:\/\/[^/\s]|mailto:)/i;
 
 export const parser = markdownIt({ maxNesting: DEPTH_MAX }).use(cjkFriendly).disable(['reference', 'entity']);
 parser.validateLink = url => TARGET.test(url);
 parser.normalizeLink = parser.normalizeLinkText = url => url;
 parser.inline.ruler.before('linkify', 'bare_link', bareLink);
+parser.inline.ruler.before('escape', 'name_start', nameStart);
 parser.block.ruler.push('end_of_block', endsBlock, { alt: ['paragraph', 'blockquote'] });
 
 /**
@@ -24,11 +27,26 @@ parser.block.ruler.push('end_of_block', endsBlock, { alt: ['paragraph', 'blockqu
 function bareLink(state, isProbing) {
   if (isProbing || state.linkLevel > 0 || !state.src.startsWith('://', state.pos)) return false;
   const [scheme] = /https?$/i.exec(state.src.slice(Math.max(0, state.pos - 'https'.length), state.pos)) ?? [''];
-  const url = scheme && urlAt(state.src.slice(state.pos - scheme.length, state.posMax));
+  const isEmphasised = state.delimiters.slice(-DEPTH_MAX).findLast(({ marker }) => marker === UNDERSCORE)?.open ?? false;
+  const url = scheme && urlAt(state.src.slice(state.pos - scheme.length, state.posMax), isEmphasised);
   if (!url || !state.pending.endsWith(scheme)) return false;
   state.pending = state.pending.slice(0, -scheme.length);
   state.push('bare_link', '', 0).content = url;
   state.pos += url.length - scheme.length;
+  return true;
+}
+
+/**
+ * Keeps the marks that begin a name as text: underscores after an at sign, and the two backslashes of a network path.
+ * @param {StateInline} state
+ * @param {boolean} isProbing
+ */
+function nameStart(state, isProbing) {
+  NAME_START.lastIndex = state.pos;
+  const [start] = NAME_START.exec(state.src) ?? [];
+  if (!start || state.pos + start.length >= state.posMax) return false;
+  if (!isProbing) state.pending += start;
+  state.pos += start.length;
   return true;
 }
 

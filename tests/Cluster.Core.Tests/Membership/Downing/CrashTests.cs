@@ -33,6 +33,24 @@ public sealed class CrashTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_node_may_come_back_on_its_port_before_a_peer_has_noticed_its_end()
+    {
+        await using var net = new TestNet(output);
+        var nodes = await net.StartInOrderAsync("ann", "bob", "carl");
+        await net.JoinRoomsAsync(nodes[1]);
+
+        await nodes[2].FreezeAsync();
+        await nodes[0].CrashAsync();
+        nodes[0] = net.Start("ann", port: nodes[0].Port);
+        await Task.Delay(TimeSpan.FromSeconds(2));
+        await nodes[2].ThawAsync();
+
+        await TestNet.ServeAsync(nodes);
+        foreach (var node in nodes)
+            await net.SayInRoomsAsync(node);
+    }
+
+    [Fact]
     public async Task Nodes_that_were_all_killed_start_again_beside_the_rows_that_they_left()
     {
         await using var net = new TestNet(output);

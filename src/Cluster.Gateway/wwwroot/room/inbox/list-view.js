@@ -164,7 +164,7 @@ class Line {
     if (this.#preview.textContent !== joined([author, preview], ': ')) {
       this.#preview.replaceChildren(...author ? [isolated(author), ': '] : [], ...preview ? [isolated(preview)] : []);
     }
-    setText(this.#note, failure ?? joined([silence, time], ' · '));
+    setText(this.#note, failure ?? joined([silence, mentions === 0 && time], ' · ')); // Two badges take the time's place.
     setText(this.#mentions, mentions > 0 ? `@${mentions}` : '');
     setText(this.#mark, invited ? t('invited') : unread > COUNT_MAX ? `${COUNT_MAX}+` : `${unread || ''}`);
     this.#mentions.title = mentions > 0 ? t('{count} mention|{count} mentions', { count: mentions }) : '';

@@ -220,6 +220,8 @@ export default {
   'Blocked people': 'Blockierte Personen',
   'Banned people': 'Verbannte Personen',
   'Nobody.': 'Niemand.',
+  '{word} notifies nobody.': '{word} benachrichtigt niemanden.',
+  'Lifted': 'Aufgehoben',
   'Mentions {names}': 'Erwähnt {names}',
   'User {id}': 'Person {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.':
@@ -227,7 +229,8 @@ export default {
   'Your threads': 'Ihre Threads',
   '{count} thread|{count} threads': '{count} Thread|{count} Threads',
   '{name} is already in this room.': '{name} ist schon in diesem Raum.',
-  'You have blocked the author of that message.': 'Sie haben die Person blockiert, die diese Nachricht geschrieben hat.',
+  'That message was deleted, or you have blocked its author.':
+    'Diese Nachricht wurde gelöscht, oder sie stammt von einer blockierten Person.',
   'Open the room again': 'Raum wieder öffnen',
   'Leave {room}? It is closed, so you cannot come back.':
     '{room} verlassen? Der Raum ist geschlossen, Sie können also nicht zurückkehren.',

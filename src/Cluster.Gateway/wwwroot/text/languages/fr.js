@@ -219,6 +219,8 @@ export default {
   'Blocked people': 'Personnes bloquées',
   'Banned people': 'Personnes bannies',
   'Nobody.': 'Personne.',
+  '{word} notifies nobody.': '{word} ne notifie personne.',
+  'Lifted': 'Levé',
   'Mentions {names}': 'Mentionne {names}',
   'User {id}': 'Personne {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.':
@@ -226,7 +228,8 @@ export default {
   'Your threads': 'Vos fils',
   '{count} thread|{count} threads': '{count} fil|{count} fils',
   '{name} is already in this room.': '{name} est déjà dans ce salon.',
-  'You have blocked the author of that message.': 'Vous avez bloqué l’auteur de ce message.',
+  'That message was deleted, or you have blocked its author.':
+    'Ce message a été supprimé, ou vous avez bloqué son auteur.',
   'Open the room again': 'Rouvrir le salon',
   'Leave {room}? It is closed, so you cannot come back.': 'Quitter {room} ? Le salon est fermé : vous ne pourrez pas revenir.',
   'error Banned': 'L’accès à ce salon vous est interdit.',
