@@ -99,12 +99,25 @@ export const peopleCases = {
     const ann = await connect('ann');
     await ann.join(room);
     const root = await eve.say(room, 'Cheap coins');
-    await bob.say(room, 'Please stop', { reply: root.seq });
+    for (const text of ['No', 'Please stop']) await bob.say(room, text, { reply: root.seq });
     await ann.block(eve.user);
-    const { part } = await open('ann');
-    await part('quote').click();
+    const { page, part } = await open('ann');
+    const line = page.getByRole('button', { name: '2 replies in a thread' });
+    await line.waitFor();
+    assert.equal(await part('message').count(), 0);
+    await line.click();
     await part('panel', 'Please stop').waitFor();
     assert.equal(await part('message', 'Cheap coins').count(), 0);
+  },
+
+  async 'an admin lifts a ban on themselves, and nobody else is offered that'({ room, bob, open }) {
+    const [admin, ann] = [await open('operator'), await open('ann')];
+    for (const whom of ['operator', bob.user.replace('bob', 'ann')]) await bob.do(room, 'ban', { whom });
+    await ann.part('status', 'banned').waitFor();
+    await press(admin.part('status'), 'Lift a ban');
+    await bob.say(room, 'Welcome back');
+    await admin.part('message', 'Welcome back').waitFor();
+    assert.equal(await ann.part('status').getByRole('button').count(), 0);
   },
 
   async 'both badges leave room for a short name'({ room, bob, open, connect }) {

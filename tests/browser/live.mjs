@@ -42,7 +42,7 @@ async function inFreshRoom(play) {
     context.setDefaultTimeout(20000);
     page.on('pageerror', error => errors.push(error.message));
     const part = (id, hasText) => page.locator(`[part~="${id}"]`, { hasText });
-    const visit = () => show(page, name + rooms, attributes);
+    const visit = () => show(page, name === 'operator' ? name : name + rooms, attributes);
     await visit();
     return { page, part, visit };
   }

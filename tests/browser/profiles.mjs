@@ -14,4 +14,12 @@ await runCases({
     const typed = [' carl', 'Ann', 'Ann (102)', '103', 'Eve'];
     assert.deepEqual(typed.map(name => profiles.userNamed(name)), ['103', 'Ann', '102', '103', 'Eve']);
   },
+
+  async 'an imported id shows as its successor, and makes no namesake'() {
+    const known = { U1: { displayName: 'Zoë', noAccount: true, successor: '101' }, 101: { displayName: 'Zoë' } };
+    const profiles = new Profiles({ users: async users => ({ profiles: users.map(user => ({ user, ...known[user] })) }) }, () => {});
+    for (const user of Object.keys(known)) profiles.want(user);
+    await profiles.loaded();
+    assert.deepEqual(['U1', '101'].map(user => profiles.nameOf(user, {})), ['Zoë', 'Zoë']);
+  },
 });

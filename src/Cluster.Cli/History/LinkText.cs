@@ -22,6 +22,8 @@ internal static partial class LinkText
         // The elements would take such a last character for the end of an emphasis.
         if (isWeb && target[^1] is '_' or '*' or '~')
             target = $"{target[..^1]}%{(int)target[^1]:X2}";
+        if (url == $"http://{label}" && !label!.Contains('/', StringComparison.Ordinal))
+            return isFormatted ? MarkedText.Escape(label) : label; // Slack makes links of words such as setup.py.
         if (string.IsNullOrWhiteSpace(label) || label == url || label == address)
             return isWeb ? target : label ?? (url.Contains("://", StringComparison.Ordinal) ? url : address);
         if (isWeb && IsShortFor(label, address))

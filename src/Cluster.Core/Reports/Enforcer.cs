@@ -65,13 +65,16 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
         }
     }
 
-    /// <summary>Returns the command that undoes a user's message or reaction; null for another event.</summary>
-    private static RoomCommand? RemovalOf(UserRow row, string user) =>
-        row.Stored.Event switch
+    /// <summary>Returns the commands that undo what a user has added. An imported reaction is part of its message.</summary>
+    private static IEnumerable<RoomCommand> RemovalOf(UserRow row, string user) =>
+        row.Stored switch
         {
-            SaidEvent { IsDeleted: false } message when message.User == user => ErasureRules.Deletion(row.Seq),
-            ReactedEvent { IsOff: false } added => ErasureRules.Withdrawal(user, added.MessageSeq, added.Emoji),
-            _ => null,
+            { Event: ReactedEvent { IsOff: false } added } =>
+            [
+                ErasureRules.Withdrawal(user, added.MessageSeq, added.Emoji),
+            ],
+            { Import: null } when row.Stored.Event.User != user => [],
+            _ => ErasureRules.CommandsFor(row, user),
         };
 
     private async IAsyncEnumerable<List<Found>> RemovalsAsync(
@@ -109,8 +112,7 @@ internal sealed class Enforcer(IChatHost host, RoomJournal journal, ReportStore 
             batch.AddRange(
                 from row in found
                 where row.Stored.AtUnixMs >= since && row.Stored.AtUnixMs <= until && ChatRoomRegion.Has(row.Room)
-                let command = RemovalOf(row, user)
-                where command is not null
+                from command in RemovalOf(row, user)
                 select new Found(row.Position, row.Room, command)
             );
             if (batch.Count < BatchMin)

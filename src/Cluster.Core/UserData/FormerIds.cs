@@ -17,6 +17,7 @@ internal sealed class FormerIds(StoreAddress store, StoreReader reader)
                 CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
                     user_name TEXT NOT NULL, former TEXT NOT NULL, PRIMARY KEY(user_name, former))
                 """,
+            $"CREATE INDEX IF NOT EXISTS {Name}_former ON {store.Table(Name)}(former)",
         ];
 
     public static StoreStatement Add(StoreAddress store, string former, string user) =>

@@ -229,7 +229,8 @@ internal static class ApiQueries
             UnknownCount = resolved.UnknownUsers.Length,
         };
         var profiles = await call.DispatchAsync(request).ConfigureAwait(false);
-        await call.ReplyAsync(json => UserFrames.WriteProfiles(json, profiles)).ConfigureAwait(false);
+        await call.ReplyAsync(json => UserFrames.WriteProfiles(json, profiles, resolved.WithoutAccount))
+            .ConfigureAwait(false);
     }
 
     private static async Task ReplyAsync(ApiCall call, Request<MessagePage> request)

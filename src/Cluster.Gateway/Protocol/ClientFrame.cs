@@ -69,6 +69,9 @@ internal abstract record ClientFrame
 
         /// <summary>The names in the <c>users</c> field that did not resolve to a user.</summary>
         public ImmutableArray<string> UnknownUsers { get; init; } = [];
+
+        /// <summary>Those of the users who have only a stored name, each with their present id or an empty one.</summary>
+        public IReadOnlyDictionary<string, string>? WithoutAccount { get; init; }
     }
 
     /// <summary>An invalid command. The error reply carries its id, which is 0 if the id itself is invalid.</summary>

@@ -225,7 +225,7 @@ internal static class CommandBindings
                 new UsersRequest(frame.Users, frame.Text, frame.Limit) { UnknownCount = frame.UnknownUsers.Length },
             (json, profiles, context) =>
             {
-                UserFrames.WriteProfiles(json, profiles);
+                UserFrames.WriteProfiles(json, profiles, context.Frame.WithoutAccount);
                 UserFrames.WriteUnknown(json, context.Frame.UnknownUsers);
             }
         ),

@@ -401,7 +401,8 @@ internal static class CommandNames
     /// <c>user</c>, <c>displayName</c> and an optional <c>avatarUrl</c>. <c>"locked":true</c> means that the user
     /// cannot sign in, though messages to them are accepted. <c>"bot":true</c> means that the user is a program.
     /// <c>"ambiguous":true</c> means that another user's name looks the same, so show the id beside the name, and
-    /// mention the user by id.
+    /// mention the user by id. <c>"noAccount":true</c> means that the directory does not know the id, and
+    /// <c>successor</c> is the id that a later import has given to that person.
     /// </returns>
     public const string Users = "users";
 

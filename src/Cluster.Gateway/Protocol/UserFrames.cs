@@ -17,7 +17,11 @@ internal static class UserFrames
         json.WriteEndArray();
     }
 
-    public static void WriteProfiles(Utf8JsonWriter json, IReadOnlyList<UserProfile> profiles)
+    public static void WriteProfiles(
+        Utf8JsonWriter json,
+        IReadOnlyList<UserProfile> profiles,
+        IReadOnlyDictionary<string, string>? withoutAccount
+    )
     {
         json.WriteStartArray("profiles");
         foreach (var profile in profiles)
@@ -33,6 +37,12 @@ internal static class UserFrames
                 json.WriteBoolean("ambiguous", true);
             if (profile.IsBot)
                 json.WriteBoolean("bot", true);
+            else if (withoutAccount?.GetValueOrDefault(profile.Id) is { } successor)
+            {
+                json.WriteBoolean("noAccount", true);
+                if (successor.Length > 0)
+                    json.WriteString("successor", successor);
+            }
             json.WriteEndObject();
         }
         json.WriteEndArray();

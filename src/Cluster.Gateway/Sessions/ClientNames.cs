@@ -223,6 +223,10 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
             var stored = await host.Store.DisplayNamesAsync([.. names.Except(ids.Keys)]).ConfigureAwait(false)
                 ?? throw DatabaseUnavailable();
             ids = ids.Concat(stored.Select(known => KeyValuePair.Create(known.User, known.User))).ToDictionary();
+            command = command with
+            {
+                WithoutAccount = await SuccessorsOfAsync([.. stored.Select(known => known.User)]).ConfigureAwait(false),
+            };
         }
 
         return command with
@@ -230,6 +234,19 @@ internal sealed class ClientNames(string user, IChatHost host, UserLookup? direc
             Users = [.. command.Users.Where(ids.ContainsKey).Select(name => ids[name])],
             UnknownUsers = [.. command.Users.Where(name => !ids.ContainsKey(name))],
         };
+    }
+
+    private async Task<Dictionary<string, string>> SuccessorsOfAsync(List<string> users)
+    {
+        var successors = users.ToDictionary(id => id, _ => "");
+        if (users.Count == 0)
+            return successors;
+        foreach (
+            var (former, id) in await host.Store.SuccessorsAsync(users).ConfigureAwait(false)
+                ?? throw DatabaseUnavailable()
+        )
+            successors[former] = id;
+        return successors;
     }
 
     private async Task<Result<ClientFrame.Command>> ResolveTargetUserAsync(Caller caller, ClientFrame.Command command)

@@ -131,6 +131,8 @@ export interface Item {
   node?: string | null;
   /** In a webinar: whether the participants see `whom` by name from now on. */
   listed?: boolean;
+  /** In an `erased` item: the user stays, but cannot read up to this item. */
+  upTo?: number;
 }
 
 export interface Message extends Item {
@@ -205,7 +207,13 @@ export interface ListedRoom { room: string; title: string; topic: string; type: 
 /** `admin`: the user has an owner's permissions here, whatever their role. */
 export interface RoomInfo { title: string; topic: string; type: string; data?: Json; members: number; head: number; admin?: true }
 /** `locked`: the user cannot sign in. `ambiguous`: another user's name looks the same, so show the id too. */
-export interface UserProfile { user: string; displayName: string; avatarUrl?: string; locked?: true; ambiguous?: true; bot?: true }
+export interface UserProfile {
+  user: string; displayName: string; avatarUrl?: string; locked?: true; ambiguous?: true; bot?: true;
+  /** The user directory does not know the id, which is usually an imported author's. */
+  noAccount?: true;
+  /** The id that a later import has given to that person. */
+  successor?: string;
+}
 export interface PersonStatus { user: string; online: boolean; show: Availability; text: string; seen: number }
 export interface Server { name: string; url: string; description?: string }
 

@@ -73,7 +73,8 @@ export class ActorClusterRoom extends ClientElement {
     const link = this[LINK];
     link.apply();
     if (!this.#lease) return;
-    const { membership, ending } = this.#lease.conversation;
+    const { membership, ending, acts, me } = this.#lease.conversation;
+    if (membership.isBanned && membership.isAdmin) acts.do('forgive', { whom: me });
     const isOutside = ending ? membership.ending !== null : !membership.isStreamed && !membership.isMember;
     if (ending) link.restart();
     if (isOutside) this.#lease?.conversation.acts.join(false, true);

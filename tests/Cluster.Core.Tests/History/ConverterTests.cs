@@ -17,7 +17,7 @@ public sealed class ConverterTests : IDisposable
     [InlineData("<@U1> <@U9|old> <#C1> <!here|here>", "@Ann Lee @old #general @here")]
     [InlineData(
         "<https://a.test/?x=1&amp;y=2|docs> <http://a.test|a.test> <mailto:a@b.test|a@b.test>",
-        "[docs](https://a.test/?x=1&y=2) http://a.test a@b.test"
+        "[docs](https://a.test/?x=1&y=2) a.test a@b.test"
     )]
     [InlineData(
         "<https://a.test/b/c|a.test/…/c> <https://a.test/1|report.pdf>",

@@ -89,12 +89,20 @@ public sealed class HistoryTests(ITestOutputHelper output)
         await using var net = new TestNet(output) { Settings = (_, options) => options.Inbox.Reports = true };
         var node = (await net.StartInOrderAsync("one"))[0];
         var (history, data) = (node.Get<IChatHistory>(), node.Get<IUserData>());
-        var archive = files.Archive(Room("lobby"), Message(1, "bob", "first"), Message(2, "bob", "second"));
+        var archive = files.Archive(
+            Room("lobby"),
+            Message(1, "bob", "first"),
+            Message(2, "bob", "second"),
+            Message(3, "ann", "liked", ""","reactions":{"👍":["bob"]}""")
+        );
         await history.ImportAsync(archive);
         if (isInUse)
             await node.Rooms.JoinAsync("yard", "bob");
         await history.ImportAsync(archive, new() { Users = new Dictionary<string, string> { ["bob"] = "b2" } });
 
+        Assert.Contains(await node.Rooms.HistoryAsync("lobby"), entry =>
+            entry is { Kind: RoomEntryKind.Left, User: "bob" }
+        );
         await node.Rooms.BlockAsync("ann", "b2");
         Assert.Equal(["b2", "bob"], await node.Rooms.BlockedAsync("ann"));
         await node.Rooms.BlockAsync("ann", "b2", isOff: true);
@@ -109,13 +117,51 @@ public sealed class HistoryTests(ITestOutputHelper output)
         var reports = node.Get<ActorCluster.Reports.IReports>();
         var report = await reports.ReportUserAsync("lobby", "ann", "b2", "Spam");
         await reports.DecideAsync(report, new() { Removes = true, Since = Start.AddSeconds(2) });
-        await TestCluster.UntilAsync("the removal", TextsAsync, texts => texts == (isInUse ? "first second" : "first"));
+        await TestCluster.UntilAsync("the removal", TextsAsync, texts =>
+            texts == (isInUse ? "first second liked👍" : "first liked")
+        );
 
         Assert.True((await data.EraseAsync("b2")).IsDone);
-        Assert.Equal(isInUse ? "first second" : "", await TextsAsync());
+        Assert.Equal(isInUse ? "first second liked👍" : "liked", await TextsAsync());
 
         async Task<string> TextsAsync() =>
-            string.Join(' ', (await node.Rooms.MessagesAsync("lobby")).Select(message => message.Text)).Trim();
+            string.Join(
+                    ' ',
+                    (await node.Rooms.MessagesAsync("lobby")).Select(message =>
+                        message.Text + string.Concat(message.Reactions.Select(one => one.Emoji))
+                    )
+                )
+                .Trim()
+                .Replace("  ", " ", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_corrected_mapping_takes_a_conversation_from_the_former_account()
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var archive = files.Archive(
+            """{"kind":"room","direct":["ann","bob"],"source":"d1"}""",
+            Message(1, "ann", "secret")
+        );
+        var (wrong, right) = (RoomName.Direct("ann", "stone"), RoomName.Direct("ann", "smith"));
+        await node.Rooms.JoinAsync(right, "ann");
+        await ImportAsync("stone");
+        await node.Rooms.SayAsync(wrong, "ann", "own");
+
+        await ImportAsync("smith");
+        await ImportAsync("smith");
+
+        await TestCluster.UntilAsync("the withdrawal", () => TextsAsync(wrong, "stone"), texts => texts == "own");
+        await TestCluster.UntilAsync("the import", () => TextsAsync(right, "smith"), texts => texts == "secret");
+
+        Task ImportAsync(string bob) =>
+            node.Get<IChatHistory>()
+                .ImportAsync(archive, new() { Users = new Dictionary<string, string> { ["bob"] = bob } });
+
+        async Task<string> TextsAsync(string room, string reader) =>
+            string.Join(' ', (await node.Rooms.MessagesAsync(room, reader: reader)).Select(message => message.Text));
     }
 
     [Fact]

@@ -36,6 +36,7 @@ public sealed class SlackContentTests : IDisposable
         "> [Plan](https://a.test/2)"
     )]
     [InlineData(""" "text":"10:100:20 :100:" """, "10:100:20 💯")]
+    [InlineData(""" "text":"Run <http://setup.py|setup.py>" """, "Run setup.py")]
     [InlineData(""" "text":"_<@U1>_" """, "*@Ann*")]
     [InlineData(""" "text":"&gt;&gt;&gt; a\nb" """, "> a\n> b")]
     [InlineData(""" "text":"¯\\_(ツ)_/¯" """, @"¯\\\_(ツ)\_/¯")]

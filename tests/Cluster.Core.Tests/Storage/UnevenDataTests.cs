@@ -79,6 +79,7 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
         new("BannedAsync", (s, _) => Count(s.BannedAsync("7"))) { FindsNothing = true },
         new("UserIdSourceAsync", (s, _) => Count(s.UserIdSourceAsync("sub"))) { FindsNothing = true },
         new("DisplayNamesAsync", (s, _) => Count(s.DisplayNamesAsync(["user7"]))),
+        new("SuccessorsAsync", (s, _) => Count(s.SuccessorsAsync(["U7"]))),
         new("MembersAsync", (s, _) => Count(s.MembersAsync(Hall, "", 5))),
         new("ReceiptsAsync", (s, _) => Count(s.ReceiptsAsync(Hall))),
         new("DescribeAsync", (s, _) => Count(s.DescribeAsync(Hall))),
@@ -162,6 +163,7 @@ public sealed class UnevenDataTests(ITestOutputHelper output)
             INSERT INTO ac_block VALUES('user4', 'ann');
             INSERT INTO ac_block SELECT 'shy', 'other' || n FROM generate_series(1, {size}) n;
             INSERT INTO ac_import SELECT 'slack', 'room/' || n, 0, 1, 1, 1 FROM generate_series(1, {size}) n;
+            INSERT INTO ac_former_id SELECT 'late' || n, 'U' || n FROM generate_series(1, {size}) n;
             INSERT INTO ac_claims SELECT 'user' || n, 'data' FROM generate_series(1, {size}) n;
             INSERT INTO ac_display_name SELECT 'user' || n, 'User ' || n FROM generate_series(1, {size}) n;
             INSERT INTO ac_notify VALUES('room/{Hall}', 'user2', {(int)NotifyLevel.All}, 0);

@@ -70,9 +70,15 @@ public sealed class SharedDirectoryTests
         await rooms.SayAsync("lobby", "U62", "data");
         await app.Get<ActorCluster.Commands.IChatHost>().Store.SetDisplayNameAsync("U62", "Old Hand");
 
-        var found = await sam.AskAsync(2, """ "cmd":"search","text":"data","author":"Old Hand","limit":5 """);
-        var block = await sam.AskAsync(3, """ "cmd":"block","direct":"U62" """);
-        var ban = await sam.AskAsync(4, """ "cmd":"do","room":"lobby","act":"ban","whom":"U62" """);
+        await app.Get<ActorCluster.Membership.NodeState>()
+            .AdminConnection.TransactAsync(db => db.RunAsync("INSERT INTO ac_former_id VALUES('u7', 'U62')"));
+        Assert.Equal(
+            """[{"user":"U62","displayName":"Old Hand","noAccount":true,"successor":"u7"}]""",
+            (await sam.AskAsync(2, """ "cmd":"users","users":["U62"] """))["profiles"]!.ToJsonString()
+        );
+        var found = await sam.AskAsync(3, """ "cmd":"search","text":"data","author":"Old Hand","limit":5 """);
+        var block = await sam.AskAsync(4, """ "cmd":"block","direct":"U62" """);
+        var ban = await sam.AskAsync(5, """ "cmd":"do","room":"lobby","act":"ban","whom":"U62" """);
 
         Assert.Equal((1, "ok", "ok"), (found["found"]!.AsArray().Count, (string?)block["op"], (string?)ban["op"]));
     }

@@ -238,6 +238,9 @@ internal sealed class MemoryHost(string name, MemoryCluster cluster)
     public Task<IReadOnlyList<RoomInfo>?> ListAsync(string after, int limit) =>
         throw new NotSupportedException("Tested on a real node.");
 
+    public Task<IReadOnlyList<(string Former, string User)>?> SuccessorsAsync(IReadOnlyCollection<string> ids) =>
+        Task.FromResult<IReadOnlyList<(string, string)>?>([]);
+
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         throw new NotSupportedException("Tested on a real node.");
 

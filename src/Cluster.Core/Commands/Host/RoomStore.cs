@@ -147,6 +147,9 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users) =>
         ReadAsync(() => journal.Names.ReadAsync(users));
 
+    public Task<IReadOnlyList<(string Former, string User)>?> SuccessorsAsync(IReadOnlyCollection<string> ids) =>
+        ReadAsync(() => journal.Names.SuccessorsAsync(ids));
+
     public Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries) =>
         ReadAsync(() => journal.Inbox.WithLastMessagesAsync(entries));
 

@@ -26,7 +26,8 @@ internal sealed record Reason(string Name, string Text)
 
     public static readonly Reason OtherUsers = new(
         "other-users",
-        "A user has another id than in an earlier import, so the conversation is imported again for that id."
+        "A user has another id than in an earlier import, so the conversation is imported again for that id. "
+            + "An account that the earlier mapping gave it to can no longer read it."
     );
 
     public static readonly Reason RoomExists = new(

@@ -94,6 +94,14 @@ internal sealed class ImportBatch(TargetRoom target, ImportLimits limits, int ev
         }
     }
 
+    /// <summary>Ends a user's access to what the source has brought into a conversation.</summary>
+    public void AddWithdrawal(string user)
+    {
+        var upTo = target.Past.SeqUpTo(target.Past.LastId);
+        if (Rules.JoinedSeq(user) is > 0 and var since && since <= upTo)
+            Add(new ErasedEvent(user, upTo));
+    }
+
     private long SeqOf(long id) =>
         id == 0 ? 0
         : _seqs.TryGetValue(id, out var seq) ? seq
@@ -107,7 +115,8 @@ internal sealed class ImportBatch(TargetRoom target, ImportLimits limits, int ev
 
     private void Add(RoomEvent roomEvent, ArchiveEntry? entry = null)
     {
-        var stored = target.Memory.Append(roomEvent, _atUnixMs) with
+        var atUnixMs = entry is null ? Math.Max(_atUnixMs, target.Past.AtUnixMs) : _atUnixMs;
+        var stored = target.Memory.Append(roomEvent, atUnixMs) with
         {
             Import = new(target.SourceNumber, entry?.Id ?? 0),
         };

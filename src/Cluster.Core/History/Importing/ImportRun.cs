@@ -180,7 +180,7 @@ internal sealed class ImportRun
                     )
                         await FinishRoomsAsync(cancel).ConfigureAwait(false);
                     await WriteNamesAsync(cancel).ConfigureAwait(false);
-                    _unfinished.Add(room = await OpenAsync(check.Check(next)).ConfigureAwait(false));
+                    _unfinished.Add(room = await OpenAsync(check.Check(next), cancel).ConfigureAwait(false));
                     _users.NoteMembers(next);
                     break;
                 case ArchiveUser user:
@@ -212,7 +212,7 @@ internal sealed class ImportRun
         _unfinished.Clear();
     }
 
-    private async Task<RoomImport> OpenAsync((string Key, ArchiveRoom Room) given)
+    private async Task<RoomImport> OpenAsync((string Key, ArchiveRoom Room) given, CancellationToken cancel)
     {
         var (key, wanted) = given;
         var kind = RoomKey.KindOf(key);
@@ -226,6 +226,8 @@ internal sealed class ImportRun
             {
                 if (earlier.Count > 0 && !earlier.Contains(key))
                     wanted = wanted with { Losses = [.. wanted.Losses, Reason.OtherUsers] };
+                foreach (var other in earlier.Where(other => other != key))
+                    await WithdrawAsync(new(other, wanted with { Source = source }), key, cancel).ConfigureAwait(false);
                 break;
             }
 
@@ -250,6 +252,16 @@ internal sealed class ImportRun
         if (room.Past.LastImportedSeq > 0)
             room.KeepOut(_users.SuccessorsOf);
         return new RoomImport(this, room);
+    }
+
+    /// <summary>Takes a conversation from the accounts to which an earlier mapping gave it, and this one does not.</summary>
+    private async Task WithdrawAsync(TargetRoom earlier, string key, CancellationToken cancel)
+    {
+        foreach (var user in RoomKey.UsersOf(earlier.Key).Except(RoomKey.UsersOf(key)).Where(_users.WasMappedTo))
+        {
+            await LoadAsync(earlier).ConfigureAwait(false);
+            await new RoomImport(this, earlier).WithdrawFromAsync(user, cancel).ConfigureAwait(false);
+        }
     }
 
     private async Task WriteNamesAsync(CancellationToken cancel)

@@ -35,14 +35,16 @@ internal static class RoomDifference
         ];
     }
 
-    /// <summary>Removes the members whom the source has brought, and no longer has.</summary>
-    public static List<ManagedEvent> Removals(ArchiveRoom wanted, RoomSnapshot state, RoomPast past) =>
+    /// <summary>Removes the members whom the source has brought, and no longer has. An id that has got a successor leaves.</summary>
+    public static List<RoomEvent> Removals(ArchiveRoom wanted, RoomSnapshot state, RoomPast past) =>
         [
             .. state
                 .Members.Select(member => member.User)
                 .Except(wanted.Members!.Select(member => member.User))
                 .Where(past.HasBrought)
-                .Select(user => Did(RoomAct.Remove, user)),
+                .Select(user =>
+                    past.Superseded.Contains(user) ? new LeftEvent(user) : (RoomEvent)Did(RoomAct.Remove, user)
+                ),
         ];
 
     private static IEnumerable<RoomEvent> OfGroup(ArchiveRoom wanted, RoomSnapshot state, RoomInfo info, RoomPast past)

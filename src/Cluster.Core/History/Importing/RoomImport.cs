@@ -49,6 +49,10 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
         return isDue ? FlushAsync(cancel) : Task.CompletedTask;
     }
 
+    /// <inheritdoc cref="ImportBatch.AddWithdrawal" />
+    public Task WithdrawFromAsync(string user, CancellationToken cancel) =>
+        CommitAsync(batch => batch.AddWithdrawal(user), cancel);
+
     public async Task FinishAsync(CancellationToken cancel)
     {
         await FlushAsync(cancel).ConfigureAwait(false);

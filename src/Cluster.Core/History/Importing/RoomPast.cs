@@ -36,6 +36,11 @@ internal sealed class RoomPast(uint source)
     /// <summary>The users whom somebody has removed here, and who have not returned.</summary>
     public HashSet<string> RemovedHere { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The members whose people get other ids in this import.</summary>
+    public HashSet<string> Superseded { get; } = new(StringComparer.Ordinal);
+
+    public bool HasLocalMessages => _lastLocal.Seq > 0;
+
     /// <summary>Returns the last message that came neither from the source nor from a user.</summary>
     public long LastLocalMessageFor(string user) => _lastLocal.User == user ? _lastLocal.SeqOfAnother : _lastLocal.Seq;
 

@@ -28,13 +28,17 @@ internal sealed class TargetRoom(string key, ArchiveRoom wanted)
     /// <summary>How many of the wanted members have had their turn to join.</summary>
     public int Admitted { get; set; }
 
-    /// <summary>Whether the room has events, but never had any from this source.</summary>
+    /// <summary>Whether the room has events, or the conversation messages, but never had any from this source.</summary>
     public bool IsForeign { get; private set; }
 
     /// <summary>Makes the room's bans and removals follow the people who get other ids in this import.</summary>
     public void KeepOut(Func<IEnumerable<string>, IEnumerable<string>> successorsOf)
     {
-        List<string> banned = [.. successorsOf(Rules.Save([]).Metadata.Banned)];
+        var state = Rules.Save([]);
+        Past.Superseded.UnionWith(
+            state.Members.Select(member => member.User).Where(user => successorsOf([user]).Any())
+        );
+        List<string> banned = [.. successorsOf(state.Metadata.Banned)];
         HashSet<string> absent = [.. banned, .. successorsOf(Past.RemovedHere)];
         Wanted = Wanted with
         {
@@ -62,6 +66,6 @@ internal sealed class TargetRoom(string key, ArchiveRoom wanted)
         // The retention may have deleted the events that would show this.
         var lastId = await imports.LastIdAsync(Id, Wanted.Source!, rules.DeletedSeq).ConfigureAwait(false);
         Past.LastId = Math.Max(Past.LastId, lastId ?? 0);
-        IsForeign = lastId is null;
+        IsForeign = lastId is null && (!IsDirect || Past.HasLocalMessages);
     }
 }

@@ -33,6 +33,8 @@ internal sealed class UserMapping
     /// <summary>The new id for each id that an earlier import may have given to the same person.</summary>
     private readonly Dictionary<string, string> _successors = new(StringComparer.Ordinal);
 
+    private readonly HashSet<string> _withdrawn = new(StringComparer.Ordinal);
+
     /// <param name="given">The new ids, by users' former ids or aliases.</param>
     /// <param name="tally">Gets the users whom the mapping or the source lacks.</param>
     /// <param name="earlierIdsOf">The result of <see cref="MappedUsers.ReadAsync"/>.</param>
@@ -98,10 +100,14 @@ internal sealed class UserMapping
         _unused.Remove(key);
         if (key.Contains('@', StringComparison.Ordinal) && !key.Equals(user, StringComparison.OrdinalIgnoreCase))
             _addresses[user] = key;
+        _withdrawn.UnionWith(EarlierIdsOf(user).Where(former => former != id));
         foreach (var former in EarlierIdsOf(user).Append(user).Where(former => former != id))
             _successors[former] = id;
         return _ids[user] = id;
     }
+
+    /// <summary>Returns whether an earlier import gave this id to a user who now has another.</summary>
+    public bool WasMappedTo(string id) => _withdrawn.Contains(id);
 
     /// <summary>Returns the new ids of the people who had these in an earlier import.</summary>
     public IEnumerable<string> SuccessorsOf(IEnumerable<string> former) =>

@@ -65,7 +65,8 @@ internal sealed record EraseCommand(string User) : RoomCommand(User)
 /// </summary>
 /// <param name="User">The erased user's id.</param>
 /// <param name="UpTo">
-/// If a later user of the id is already in the room: the last event that they may not read. Otherwise 0.
+/// If the id's present user stays in the room: the last event that they may not read, because it was an earlier user's,
+/// or was imported for them by mistake. Otherwise 0.
 /// </param>
 internal sealed record ErasedEvent(string User, long UpTo = 0) : RoomEvent(User)
 {
@@ -73,7 +74,8 @@ internal sealed record ErasedEvent(string User, long UpTo = 0) : RoomEvent(User)
 
     public override bool EndsMembershipOf(string user) => user == User && UpTo == 0;
 
-    public override EventFacts Describe() => new(RoomEntryKind.Erased);
+    public override EventFacts Describe() =>
+        new(RoomEntryKind.Erased) { OwnFields = UpTo > 0 ? json => json.WriteNumber("upTo", UpTo) : null };
 }
 
 internal sealed class EraseCodec : IRoomCodec

@@ -44,6 +44,20 @@ internal sealed class DisplayNames(StoreAddress store, StoreReader reader)
             row => (row.GetString(0), row.GetString(1))
         );
 
+    /// <summary>Returns the present ids of those who were imported under some ids before they were mapped.</summary>
+    /// <exception cref="DbException">The database is unavailable.</exception>
+    public Task<List<(string Former, string User)>> SuccessorsAsync(IEnumerable<string> ids) =>
+        reader.ReadAsync(
+            new StoreStatement(
+                $"SELECT former, user_name FROM {store.Table(RoomSchema.FormerIds)} WHERE {store.Sql.Among("former", "ids")}",
+                ("ids", store.Sql.List(ids))
+            )
+            {
+                IsLookup = true,
+            },
+            row => (row.GetString(0), row.GetString(1))
+        );
+
     /// <summary>
     /// Returns up to 100 users who have a display name, in any case. It returns none if that name is also the id of a
     /// user who has a display name or a room.

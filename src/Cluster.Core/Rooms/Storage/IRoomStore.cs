@@ -98,6 +98,9 @@ internal interface IRoomStore
     /// <summary>Returns the stored display names of those users who have one.</summary>
     Task<IReadOnlyList<(string User, string Name)>?> DisplayNamesAsync(IReadOnlyCollection<string> users);
 
+    /// <inheritdoc cref="DisplayNames.SuccessorsAsync" />
+    Task<IReadOnlyList<(string Former, string User)>?> SuccessorsAsync(IReadOnlyCollection<string> ids);
+
     /// <summary>Stores the names that the user directory has given to a client, by user id.</summary>
     /// <param name="names">The names.</param>
     /// <param name="onLeftOut">Called for each user whose name is not stored, because they are in no room.</param>

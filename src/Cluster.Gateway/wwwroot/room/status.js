@@ -35,8 +35,9 @@ export class StatusBanner {
     this.node.dataset.state = ending || !(connection || room) ? 'ended' : connection?.state ?? 'connected';
     this.node.classList.toggle('unseen', this.#text.textContent === '');
     if (!this.#reopen) return;
-    this.#reopen.hidden = !ending || FINAL.includes(ending.code);
-    setText(this.#reopen, ['NotInRoom', 'Removed'].includes(ending?.code ?? '') ? t('Join') : t('Reconnect'));
+    const mayLift = ending?.code === 'Banned' && room?.isAdmin;
+    this.#reopen.hidden = !ending || (FINAL.includes(ending.code) && !mayLift);
+    setText(this.#reopen, mayLift ? t('Lift a ban') : ['NotInRoom', 'Removed'].includes(ending?.code ?? '') ? t('Join') : t('Reconnect'));
   }
 }
 

@@ -87,6 +87,7 @@ function formOf(item, { threads, me, mentionsMe, collapsesComings, isDirect }, h
   if (item.deleted && !reply && collapsesComings && !threads?.get(seq)?.replies.size) return 'deleted';
   const thread = reply ? threads?.get(reply) : null;
   if (!threads || isDirect || !reply || thread === null || hidden.has(reply) || item.inRoom || isAnswerInRoom(item)) return 'whole';
+  if (thread?.isRootHidden && !item.deleted) return 'replies';
   if (item.deleted || user === me) return 'hidden';
   if (mentionsMe(item) || thread?.user === me || (thread?.firstOwn ?? Infinity) < seq) return 'replies';
   return thread ? 'hidden' : 'undecided';

@@ -41,6 +41,7 @@ export class Conversation {
   /** @type {import('./lease.js').Lease | null} */
   lease = null;
   #isDescribed = false;
+  #knowsIfAdmin = false;
   /** @type {(() => void) | null} */
   #cancelWait = null;
   /** The list may fail for long because of another room. The room then opens without its read position. */
@@ -174,6 +175,7 @@ export class Conversation {
   update() {
     const { isStreamed, isAbsent, hasPosition, cursor, liveFrom, head } = this.membership;
     this.changed();
+    if (this.lease && this.membership.isBanned && !this.#knowsIfAdmin) this.#askIfAdmin();
     if (!this.lease || this.ending) return;
     if (this.isStarted && this.#deferred) this.#goTo(this.#deferred);
     if (this.isStarted && this.#lacksPosition && hasPosition) this.#learnPosition();
@@ -313,6 +315,17 @@ export class Conversation {
       if (found) return found;
     }
     return undefined;
+  }
+
+  /** An admin can lift a ban on themselves. The server describes the room to no other banned user. */
+  async #askIfAdmin() {
+    this.#knowsIfAdmin = true;
+    try {
+      this.membership.isAdmin = (await this.client.info(this.room)).admin === true;
+      this.changed();
+    } catch (error) {
+      if (!['NotInRoom', 'Removed'].includes(failureOf(error).code)) this.connection.warn('A room could not be described.', error);
+    }
   }
 
   /** A query that began before the stream says too little about a room that it does not list. */

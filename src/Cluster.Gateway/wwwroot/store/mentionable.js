@@ -9,6 +9,9 @@ import { namesOf } from './profiles.js';
 const MEMBERS_MAX = 500;
 const KEPT_MS = 30_000;
 
+/** @param {UserProfile} person */
+const hasAccount = ({ noAccount }) => !noAccount;
+
 export class Mentionable {
   #client;
   #room;
@@ -39,12 +42,12 @@ export class Mentionable {
     const others = isComplete ? [] : [...this.#profiles.all, ...(text && isOnline ? (await this.#client.searchUsers(text)).profiles : [])];
     const people = new Map([...this.#members, ...others].map(person => [person.user, person]));
     people.delete(this.#client.user ?? '');
-    const byName = [...people.values()].sort((one, other) => one.displayName.localeCompare(other.displayName));
+    const byName = [...people.values()].filter(hasAccount).sort((one, other) => one.displayName.localeCompare(other.displayName));
     return ranked(byName, text, namesOf).filter(({ rank }) => rank < Infinity).map(({ one }) => one);
   }
 
   /** @param {string} text Returns the members whom it mentions, as far as `find` has read them. */
-  membersIn(text) { return [...new Set(mentionsIn(text, () => this.#members).flatMap(({ users }) => users))]; }
+  membersIn(text) { return [...new Set(mentionsIn(text, () => this.#members.filter(hasAccount)).flatMap(({ users }) => users))]; }
 
   /** @param {string} text Returns the users whom it names, but cannot reach, because they are not members. */
   async outsidersIn(text) {

@@ -53,15 +53,18 @@ export class Profiles {
    * The user's display name, or their id until the server has described them. Equal names get the id as well.
    * @param {string} user Empty for the server.
    * @param {import('../text/words.js').Words} words
+   * @returns {string}
    */
-  nameOf(user, { t }) {
+  nameOf(user, words) {
+    const { t } = words;
     if (user === '') return t('System');
     const guest = guestNameOf(user);
     if (guest !== null) return t('{name} (guest)', { name: guest });
     this.want(user);
     if (isOpaque(user) && !this.#cache.has(user)) return '…';
     if (isOpaque(user) && this.#cache.get(user)?.isUnknown) return t('Deleted account');
-    const { displayName, ambiguous, locked } = this.cached(user);
+    const { displayName, ambiguous, locked, successor } = this.cached(user);
+    if (successor && !this.cached(successor).successor) return this.nameOf(successor, words);
     if (isOpaque(displayName || user)) return t('User {id}', { id: user.slice(0, 6) });
     const plain = displayName || user;
     const name = (ambiguous || this.#ambiguous.has(user)) && plain !== user ? `${plain} (${shortId(user)})` : plain;
@@ -150,7 +153,7 @@ export class Profiles {
     }
     this.#evict();
     if (!isChanged) return;
-    this.#ambiguous = ambiguousIn(this.all);
+    this.#ambiguous = ambiguousIn(this.all.filter(({ successor }) => !successor));
     this.version++;
     this.#changed();
   }

@@ -11,6 +11,7 @@ import { run } from './client-keys.js';
  * @property {Map<number, string>} replies The authors of the replies that are not deleted, by sequence number.
  * @property {number} firstOwn The user's own first reply; Infinity for none.
  * @property {boolean} isPartial Whether there may be more replies.
+ * @property {boolean} [isRootHidden] The user has blocked the author of its first message.
  */
 /** @typedef {{seq: number, user: string, partial?: true, writers: {user: string, first: number, seqs: number[]}[]}} ServersThread */
 
@@ -59,7 +60,7 @@ export class Threads {
     for (const message of messages) {
       const { seq, user, reply = 0 } = message;
       threads.set(seq, { user, replies: new Map(), firstOwn: Infinity, isPartial: timeline.hasLater });
-      if (reply >= timeline.from && (reply >= seq || !threads.has(reply))) threads.set(reply, null);
+      if (reply >= timeline.from && (reply >= seq || !threads.has(reply))) threads.set(reply, reply < seq ? this.#ofHiddenRoot() : null);
       add(threads.get(reply), message, this.#conversation.me);
     }
     const earlier = withEarlier ? messages.flatMap(({ reply }) => (reply && reply < timeline.from ? reply : [])) : [];
@@ -92,6 +93,13 @@ export class Threads {
     this.#conversation.changed();
   }
 
+  /** A timeline lacks the messages of blocked users. */
+  #ofHiddenRoot() {
+    const conversation = this.#conversation;
+    const hidesSome = conversation.connection.list.blocked.some(user => conversation.hides(user));
+    return hidesSome ? { user: '', replies: new Map(), firstOwn: Infinity, isPartial: true, isRootHidden: true } : null;
+  }
+
   /** @param {number[]} seqs */
   async #fetch(seqs) {
     const conversation = this.#conversation;
@@ -108,11 +116,10 @@ export class Threads {
       this.#meanwhile = null;
       for (const seq of seqs) keep(this.#fetched, seq, null);
       for (const { seq, user, writers, partial } of threads) {
-        if (conversation.hides(user)) continue;
         const replies = new Map(writers.filter(writer => !conversation.hides(writer.user))
           .flatMap(writer => writer.seqs.map(reply => [reply, writer.user])));
         const firstOwn = writers.find(writer => writer.user === me)?.first ?? Infinity;
-        this.#fetched.set(seq, { user, replies, firstOwn, isPartial: partial === true });
+        this.#fetched.set(seq, { user, replies, firstOwn, isPartial: partial === true, isRootHidden: conversation.hides(user) });
       }
       for (const item of meanwhile) this.take(item);
     }

@@ -6,7 +6,7 @@
  * @param {{user: Value, whom: Value, text: Value}} values
  * @param {import('./words.js').Words} words
  */
-export function sentenceOf({ kind, user, act, whom, text, off, joined, left, sharedHistory }, values, { tNodes }) {
+export function sentenceOf({ kind, user, act, whom, text, off, joined, left, sharedHistory, upTo }, values, { tNodes }) {
   switch (act ?? kind) {
     case 'digest': return tNodes('{joined} joined, {left} left', { joined, left });
     case 'created': return sharedHistory
@@ -15,7 +15,9 @@ export function sentenceOf({ kind, user, act, whom, text, off, joined, left, sha
     case 'left': return tNodes('{user} left', values);
     case 'blocked': return off ? tNodes('{user} ended the block', values) : tNodes('{user} blocked further messages', values);
     case 'pinned': return off ? tNodes('{user} unpinned a message', values) : tNodes('{user} pinned a message', values);
-    case 'erased': return tNodes('A member’s account and messages were deleted', {});
+    case 'erased':
+      return upTo ? tNodes('Earlier messages are hidden from one of you', {})
+        : tNodes('A member’s account and messages were deleted', {});
     case 'invite': return tNodes('{user} invited {whom}', values);
     case 'remove': return whom === user ? tNodes('{user} declined the invitation', values) : tNodes('{user} removed {whom}', values);
     case 'ban': return user ? tNodes('{user} banned {whom}', values) : tNodes('{whom} was banned', values);

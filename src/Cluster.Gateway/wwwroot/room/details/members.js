@@ -115,7 +115,8 @@ class MemberLine {
     const roles = { '': t('invited'), guest: t('guest'), moderator: t('moderator'), owner: t('owner') };
     setText(this.#name, name);
     const isBlocked = list.isBlocked(user);
-    const notes = [profiles.cached(user).bot && t('Bot'), roles[role], isBlocked && t('blocked'), presence.words];
+    const { bot, noAccount } = profiles.cached(user);
+    const notes = [bot && t('Bot'), noAccount && t('No account'), roles[role], isBlocked && t('blocked'), presence.words];
     setText(this.#note, notes.filter(Boolean).join(', '));
     this.person.title = user === me ? t('You') : t('Talk to {name}', { name });
     this.#emblem.draw(directRoom(user), name, profiles, presence.show);

@@ -222,6 +222,8 @@ export default {
   'Nobody.': 'Niemand.',
   '{word} notifies nobody.': '{word} benachrichtigt niemanden.',
   'Lifted': 'Aufgehoben',
+  'No account': 'Kein Konto',
+  'Earlier messages are hidden from one of you': 'Frühere Nachrichten sind für eine der beiden Personen verborgen',
   'Mentions {names}': 'Erwähnt {names}',
   'User {id}': 'Person {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.':

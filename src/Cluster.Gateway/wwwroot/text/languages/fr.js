@@ -221,6 +221,8 @@ export default {
   'Nobody.': 'Personne.',
   '{word} notifies nobody.': '{word} ne notifie personne.',
   'Lifted': 'Levé',
+  'No account': 'Sans compte',
+  'Earlier messages are hidden from one of you': 'Les messages précédents sont masqués pour l’un de vous',
   'Mentions {names}': 'Mentionne {names}',
   'User {id}': 'Personne {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.':

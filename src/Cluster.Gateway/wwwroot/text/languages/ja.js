@@ -216,6 +216,8 @@ export default {
   'Nobody.': '該当者はいません。',
   '{word} notifies nobody.': '{word} では誰にも通知されません。',
   'Lifted': '解除済み',
+  'No account': 'アカウントなし',
+  'Earlier messages are hidden from one of you': '以前のメッセージは一方のユーザーには表示されません',
   'Mentions {names}': 'メンション: {names}',
   'User {id}': 'ユーザー {id}',
   'Leave {room}? It will have no owner, unless you appoint one first.': '{room}から退出しますか？先にオーナーを指名しないと、オーナーがいなくなります。',
