@@ -4,9 +4,9 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { SlowLink, until } from '../browser/sample-node.mjs';
 import { browser, connected, newPage, say, sees } from './browser.mjs';
 
@@ -15,8 +15,12 @@ const median = values => values.toSorted((one, other) => one - other)[values.len
 
 async function start(file, cleanup) {
   const folder = mkdtempSync(join(tmpdir(), 'actorcluster-visit-'));
-  const settings = ['--urls=http://127.0.0.1:0', '--environment=Development', `--Cluster:Store:Sqlite=${folder}/cluster.db`];
-  const server = spawn('dotnet', [resolve(file), ...settings], { cwd: dirname(file), stdio: ['ignore', 'pipe', 'inherit'] });
+  const settings = [
+    '--urls=http://127.0.0.1:0', '--environment=Development', '--Cluster:Secret=only-for-a-measurement',
+    `--Cluster:Store:Sqlite=${folder}/cluster.db`,
+  ];
+  cpSync(dirname(file), folder, { recursive: true }); // A node notes there which database it has used.
+  const server = spawn('dotnet', [basename(file), ...settings], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = once(server, 'exit');
   cleanup.defer(async () => {
     server.kill();
