@@ -91,6 +91,9 @@ public abstract class FindAndDeleteTests(ITestOutputHelper output, PostgresServe
 
         Rules = new OtherState();
         await StartAsync("bob", ann);
+        // Ann may finish a rebuild of her own between bob's start and his join.
+        var kinds = ann.Get<EntityKindsFeature>();
+        await kinds.Journal.WriteAsync(new StatementWork(kinds.IndexOf(kinds.Find("agent")!).EndInterim, default));
 
         Assert.Equal(["a"], await old.FindAsync("open"));
         Assert.Equal(["a"], await Entities.FindAsync("open"));

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.RegularExpressions;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
@@ -13,7 +14,7 @@ namespace ActorCluster.Entities;
 /// The kind's row in <see cref="KeyTable.Indexes"/> names the version of the keys. They are complete once the rebuild's
 /// <c>position</c> in the journal has reached its <c>target</c>. A host with another version deletes the row.
 /// If only the state's version differs, the stored keys stay valid meanwhile. A second row, <see cref="Interim"/>, says
-/// so.
+/// so. Its <c>position</c> is the state's version that is being replaced.
 /// </remarks>
 /// <param name="node">This node.</param>
 /// <param name="host">The node's services for entities.</param>
@@ -64,7 +65,16 @@ internal sealed partial class KeyIndex(NodeState node, EntityHost host, EntityKi
         );
 
     /// <summary>The statement for the end of a rebuild.</summary>
-    public StoreStatement EndInterim => new($"DELETE FROM {_indexes} WHERE kind = @interim", ("interim", Interim));
+    /// <remarks>
+    /// A host of the replaced version may rebuild its own keys before it sees the first updated host join. That rebuild
+    /// is discarded, so it must not end the interim.
+    /// </remarks>
+    public StoreStatement EndInterim =>
+        new(
+            $"DELETE FROM {_indexes} WHERE kind = @interim AND position <> @state",
+            ("interim", Interim),
+            ("state", StateOf(kind.KeysVersion))
+        );
 
     /// <summary>No kind can have this name.</summary>
     private string Interim => $"{kind.Name}/interim";
@@ -135,6 +145,9 @@ internal sealed partial class KeyIndex(NodeState node, EntityHost host, EntityKi
     /// <summary>Returns a version of keys without the version of the state.</summary>
     private static string RulesOf(string version) => StateVersion().Replace(version, "");
 
+    private static long StateOf(string version) =>
+        long.Parse(StateVersion().Match(version).ValueSpan[1..], CultureInfo.InvariantCulture);
+
     [GeneratedRegex(@"\.-?\d+")]
     private static partial Regex StateVersion();
 
@@ -154,10 +167,10 @@ internal sealed partial class KeyIndex(NodeState node, EntityHost host, EntityKi
         if (complete is string version && version != kind.KeysVersion && RulesOf(version) == RulesOf(kind.KeysVersion))
             await db.RunAsync(
                     $"""
-                    INSERT INTO {_indexes}(kind, version, position, target) VALUES(@interim, @rules, 0, 0)
-                    ON CONFLICT DO NOTHING
+                    INSERT INTO {_indexes}(kind, version, position, target) VALUES(@interim, @rules, @state, 0)
+                    ON CONFLICT (kind) DO UPDATE SET position = @state
                     """,
-                    values
+                    [.. values, ("state", StateOf(version))]
                 )
                 .ConfigureAwait(false);
     }
