@@ -19,7 +19,31 @@ internal sealed class ImportCommits(HistorySite site, ImportPace pace)
     /// <summary>Gets the next write of the job that <see cref="RunTogetherAsync"/> runs; null outside it.</summary>
     private TaskCompletionSource<Write>? _next;
 
-    /// <exception cref="JournalConflictException">The room has other events by now. Nothing was stored.</exception>
+    /// <summary>Returns false, with nothing stored, if the room has other events by now.</summary>
+    /// <param name="work">The events.</param>
+    /// <param name="turn">The turn in which to write, which ends before the pause; null for none.</param>
+    public async Task<bool> TryWriteAsync(EventsWork work, JournalTurn? turn)
+    {
+        if (turn is null)
+        {
+            try
+            {
+                await WriteAsync(work).ConfigureAwait(false);
+                return true;
+            }
+            catch (JournalConflictException)
+            {
+                return false;
+            }
+        }
+
+        var isStored = await turn.TryWriteAsync(work).ConfigureAwait(false);
+        await turn.DisposeAsync().ConfigureAwait(false);
+        if (isStored)
+            await PauseAsync(work.Rows, Stopwatch.GetElapsedTime(turn.Began)).ConfigureAwait(false);
+        return isStored;
+    }
+
     public async Task WriteAsync(StoreWork work)
     {
         var write = new Write(work, new());
@@ -62,12 +86,15 @@ internal sealed class ImportCommits(HistorySite site, ImportPace pace)
         await Task.WhenAll(outcomes).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var took = Stopwatch.GetElapsedTime(began);
         List<StoreWork> stored = [.. works.Where((_, index) => outcomes[index].IsCompletedSuccessfully)];
-        if (stored.Count == 0)
-            return outcomes;
-        var last = await _reader.ReadAsync(_lastPosition, row => row.GetInt64(0)).ConfigureAwait(false);
-        var rows = stored.OfType<EventsWork>().Sum(work => work.Rows);
-        await Task.Delay(pace.PauseAfter(rows, last[0], took, Stopwatch.GetElapsedTime(0))).ConfigureAwait(false);
+        if (stored.Count > 0)
+            await PauseAsync(stored.OfType<EventsWork>().Sum(work => work.Rows), took).ConfigureAwait(false);
         return outcomes;
+    }
+
+    private async Task PauseAsync(int rows, TimeSpan took)
+    {
+        var last = await _reader.ReadAsync(_lastPosition, row => row.GetInt64(0)).ConfigureAwait(false);
+        await Task.Delay(pace.PauseAfter(rows, last[0], took, Stopwatch.GetElapsedTime(0))).ConfigureAwait(false);
     }
 
     /// <summary>A write, and the signal by which its job gets the outcome.</summary>

@@ -16,13 +16,24 @@ internal sealed class ImportWriter(HistorySite site, ImportTable imports, Archiv
     private readonly RoomJournal _journal = site.Journal;
     private readonly SnapshotRows _snapshots = new(site.Journal.Store);
 
-    /// <summary>The uploads for the current batch, which its next attempt reuses.</summary>
+    /// <summary>The uploads that are not committed yet, which the next attempt reuses.</summary>
     private readonly Dictionary<ArchiveFile, RoomFile> _uploads = new(ReferenceEqualityComparer.Instance);
 
-    /// <exception cref="JournalConflictException">The room has other events by now. Nothing was stored.</exception>
-    public async Task CommitAsync(TargetRoom room, ImportBatch batch, CancellationToken cancel)
+    /// <summary>
+    /// Returns false, with nothing stored, if the room has other events by now. It also does so if a turn would have to
+    /// wait for an upload.
+    /// </summary>
+    public async Task<bool> TryCommitAsync(
+        TargetRoom room,
+        ImportBatch batch,
+        JournalTurn? turn,
+        CancellationToken cancel
+    )
     {
         var events = batch.Events;
+        List<ArchiveFile> allFiles = [.. events.SelectMany(planned => planned.Files ?? [])];
+        if (turn is not null && !allFiles.TrueForAll(_uploads.ContainsKey))
+            return false;
         var changed = events
             .Select(one => one.Stored.Event)
             .OfType<ChangedEvent>()
@@ -56,11 +67,11 @@ internal sealed class ImportWriter(HistorySite site, ImportTable imports, Archiv
         var snapshot = RoomWire.Serialize(room.Memory.Save(new DateTimeOffset(now).ToUnixTimeMilliseconds()));
         statements.AddRange(_snapshots.Replace(room.Id, room.Memory.Head, now, snapshot));
         statements.Add(imports.Record(room, batch.LastId));
-        await commits
-            .WriteAsync(new EventsWork(room.Id, entries, requiresPredecessor: true, cancel, statements))
-            .ConfigureAwait(false);
-        if (events.Exists(planned => planned.Files is [_, ..]))
-            _uploads.Clear();
+        var work = new EventsWork(room.Id, entries, requiresPredecessor: true, cancel, statements);
+        if (!await commits.TryWriteAsync(work, turn).ConfigureAwait(false))
+            return false;
+        allFiles.ForEach(file => _uploads.Remove(file));
+        return true;
     }
 
     public Task WriteAsync(IReadOnlyList<StoreStatement> statements, CancellationToken cancel) =>

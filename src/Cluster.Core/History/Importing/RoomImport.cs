@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
@@ -16,8 +15,13 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     /// </summary>
     private const int PendingFilesMax = 10;
 
-    /// <summary>A batch must fit between two events of the room's users. It is tried for this long.</summary>
-    private static readonly TimeSpan s_conflictsMax = TimeSpan.FromMinutes(1);
+    /// <summary>A batch needs four at most, unless it loses the race for its turn.</summary>
+    private const int AttemptsMax = 100;
+
+    /// <summary>
+    /// The size of a batch in a room that its users are writing to. They wait for each, and their actor then restarts.
+    /// </summary>
+    private const int BusyRoomEventsMax = 250;
 
     private readonly List<ArchiveEntry> _pending = [];
     private int _characters;
@@ -113,11 +117,17 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     }
 
     /// <summary>Plans and commits one batch. Returns whether it had events.</summary>
+    /// <remarks>After a conflict it takes a turn. The attempts between the turns upload the batch's files.</remarks>
     private async Task<bool> CommitAsync(Action<ImportBatch> plan, CancellationToken cancel)
     {
-        for (var since = Stopwatch.StartNew(); since.Elapsed < s_conflictsMax; )
+        for (var attempt = 0; attempt < AttemptsMax; attempt++)
         {
             await run.BeforeBatchAsync(cancel).ConfigureAwait(false);
+            await using var turn = int.IsOddInteger(attempt)
+                ? await JournalTurn.TakeAsync(run.Journal.Store, room.Id).ConfigureAwait(false)
+                : null;
+            if (attempt > 0)
+                await run.LoadAsync(room).ConfigureAwait(false);
             if (Objection is not null)
                 return false;
             if (
@@ -126,18 +136,14 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
             )
                 room.Admitted = 0;
             room.Wanted = wanted;
-            var batch = new ImportBatch(room, run.Limits, run.Pace.EventsMax);
+            var batch = new ImportBatch(room, run.Limits, attempt == 0 ? run.Pace.EventsMax : BusyRoomEventsMax);
             plan(batch);
-            try
-            {
-                if (batch.Events.Count > 0 && run.Writer is { } writer)
-                    await writer.CommitAsync(room, batch, cancel).ConfigureAwait(false);
-            }
-            catch (JournalConflictException)
-            {
-                await run.LoadAsync(room).ConfigureAwait(false);
+            if (
+                batch.Events.Count > 0
+                && run.Writer is { } writer
+                && !await writer.TryCommitAsync(room, batch, turn, cancel).ConfigureAwait(false)
+            )
                 continue;
-            }
 
             batch.Events.ForEach(planned => room.Past.Add(planned.Stored, planned.Seq));
             room.Past.LastId = batch.LastId;
@@ -146,9 +152,7 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
             return batch.Events.Count > 0;
         }
 
-        throw room.Wanted.Place.Error(
-            "the room is too busy, or another import is writing to it. Run this one again later."
-        );
+        throw room.Wanted.Place.Error("another import keeps writing to the room. Run this one again later.");
     }
 
     /// <summary>Never marks a message as read that somebody else has written here.</summary>

@@ -39,6 +39,9 @@ internal sealed class PostgresLane : IAsyncDisposable
     private DbConnection? _known;
     private NpgsqlBatch? _prepared;
 
+    /// <summary>The transaction that <see cref="BeginAsync"/> has left open.</summary>
+    private StoreTransaction? _begun;
+
     public PostgresLane(StoreAddress store)
     {
         _store = store;
@@ -101,6 +104,14 @@ internal sealed class PostgresLane : IAsyncDisposable
         }
     }
 
+    /// <summary>Runs statements in a transaction that the next insert commits, and that a disposal rolls back.</summary>
+    public async Task BeginAsync(IEnumerable<StoreStatement> statements)
+    {
+        var db = await SessionAsync().ConfigureAwait(false);
+        _begun = await db.BeginAsync().ConfigureAwait(false);
+        await db.RunAllAsync(statements).ConfigureAwait(false);
+    }
+
     /// <summary>Gives a borrowed connection back until the next call.</summary>
     public ValueTask PauseAsync() => _db is { IsBorrowed: true } ? CloseAsync() : ValueTask.CompletedTask;
 
@@ -135,9 +146,9 @@ internal sealed class PostgresLane : IAsyncDisposable
 
     private async ValueTask CloseAsync()
     {
-        if (_db is not null)
-            await _db.DisposeAsync().ConfigureAwait(false);
-        _db = null;
+        await using var db = _db;
+        await using var begun = _begun;
+        (_db, _begun) = (null, null);
     }
 
     private async ValueTask<StoreSession> SessionAsync()
@@ -160,9 +171,10 @@ internal sealed class PostgresLane : IAsyncDisposable
     {
         try
         {
-            if (writes.TrueForAll(w => w.ExtraStatements.Count == 0))
+            if (_begun is null && writes.TrueForAll(w => w.ExtraStatements.Count == 0))
                 return await InsertAsync(db, writes).ConfigureAwait(false);
-            await using var transaction = await db.BeginAsync().ConfigureAwait(false);
+            await using var transaction = _begun ?? await db.BeginAsync().ConfigureAwait(false);
+            _begun = null;
             if (!await InsertAsync(db, writes).ConfigureAwait(false))
                 return false;
             var extraStatements = writes.OrderBy(w => w.Id, StringComparer.Ordinal).SelectMany(w => w.ExtraStatements);
