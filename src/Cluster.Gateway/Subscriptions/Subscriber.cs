@@ -53,6 +53,13 @@ internal sealed class Subscriber(SubscriptionServices services, Caller caller)
     /// <inheritdoc cref="BlockerCache.OfAsync" />
     public Task<IReadOnlySet<string>?> BlockersAsync() => services.Blockers.OfAsync(User);
 
+    /// <summary>Returns whether a room has a subscription that is neither closed nor being rechecked.</summary>
+    public bool Receives(string room)
+    {
+        lock (_subscriptions)
+            return _subscriptions.Exists(subscription => subscription.Key == room && subscription.Fanout is not null);
+    }
+
     /// <summary>
     /// Checks that the user may read a room, and returns the allowed start position that is closest to the requested
     /// one. With <paramref name="stored"/>, the room is not asked.

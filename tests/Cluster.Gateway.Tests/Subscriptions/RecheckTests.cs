@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
+using ActorCluster.Client;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Sessions;
@@ -62,6 +63,28 @@ public sealed class RecheckTests(SubscriptionNode node) : IClassFixture<Subscrip
         await Rooms.SayAsync(_room, _user, "secret");
 
         Assert.Equal("left NotAllowed", await stream.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_read_mark_asks_the_policy_unless_its_connection_is_subscribed()
+    {
+        await JoinAndSayAsync();
+        await using var subscribed = await ChatUser.ConnectAsync(_user, node.Url);
+        await using var other = await ChatUser.ConnectAsync(_user, node.Url);
+        await subscribed.Client.JoinAsync(_room);
+
+        node.Policy.Forbid(_room, RoomWish.Read);
+
+        await subscribed.Client.MarkReadAsync(_room, 1);
+        await RejectsAsync(other);
+        await RecheckAsync();
+        await RejectsAsync(subscribed);
+
+        async Task RejectsAsync(ChatUser user) =>
+            Assert.Equal(
+                "NotAllowed",
+                (await Assert.ThrowsAsync<CommandRefusedException>(() => user.Client.MarkReadAsync(_room, 2))).Code
+            );
     }
 
     [Fact]

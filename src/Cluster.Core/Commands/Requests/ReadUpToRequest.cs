@@ -8,6 +8,12 @@ internal sealed record ReadUpToRequest(string Room, long Seq) : Request<Nothing>
     /// <inheritdoc cref="ReadPositionUpdate.Origin" />
     public object? Origin { get; init; }
 
+    /// <summary>Whether the caller's connection receives the room, which the policy has therefore allowed.</summary>
+    public bool IsSubscribed { get; init; }
+
+    /// <summary>A page sends this more often than anything else that the policy would be asked about.</summary>
+    public override RoomEffects Effects => IsSubscribed ? RoomEffects.None : RoomEffects.Read;
+
     public override async Task<Result<Nothing>> HandleAsync(RequestContext context)
     {
         var position = new ReadPositionUpdate(context.Caller.User, Room!, Seq) { Origin = Origin };

@@ -46,9 +46,10 @@ internal sealed class UserLookup(IServiceProvider services, TimeSpan timeout, IL
                 ? await _described.GetAsync(names, missing => DescribeAsync(caller, missing)).ConfigureAwait(false)
             : names.Count > 1 ? await DescribeAsync(caller, names).ConfigureAwait(false)
             : [];
-        var ids = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var exact in described.Select(profile => profile.Id).Intersect(names))
-            ids[exact] = exact;
+        var exact = described.Select(profile => profile.Id).Intersect(names).ToDictionary(id => id);
+        if (names.All(exact.ContainsKey))
+            return exact;
+        var ids = new ConcurrentDictionary<string, string>(exact);
         var limits = new ParallelOptions { MaxDegreeOfParallelism = ConcurrentCallsMax };
         await Parallel
             .ForEachAsync(names.Except(ids.Keys), limits, async (name, _) =>

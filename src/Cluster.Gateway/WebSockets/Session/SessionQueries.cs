@@ -55,7 +55,7 @@ internal static class SessionQueries
     )
     {
         if (request is ReadUpToRequest read)
-            request = read with { Origin = session };
+            request = read with { Origin = session, IsSubscribed = session.Subscriber.Receives(read.Room!) };
         if (request is ReceiptsRequest)
             session.Notifications.WantsReceipts = true;
         if (request is StatusRequest status)

@@ -12,7 +12,7 @@ return await ClusterHost.RunAsync(args, args =>
     var builder = WebApplication.CreateBuilder(
         new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory }
     );
-    builder.Services.AddDbContext<Accounts>(Accounts.UseClusterDatabase);
+    builder.Services.AddDbContext<Accounts>(Accounts.UseClusterDatabase, optionsLifetime: ServiceLifetime.Singleton);
     builder.Services.AddScoped<IUserValidator<IdentityUser>, AccountValidator>(); // AddIdentity then adds none.
     builder
         .Services.AddIdentity<IdentityUser, IdentityRole>(AccountRules.Configure)
