@@ -33,6 +33,21 @@ export const teamCases = {
     assert.equal(await part('input').inputValue(), 'Thanks @Bob Builder ');
   },
 
+  async 'an imported id that gives way to its account shows as one join'({ gateway, open, part }) {
+    gateway.profiles.push({ user: 'U1', displayName: 'Bob', noAccount: true, successor: 'bob' });
+    gateway.store({ kind: 'joined', user: 'bob' });
+    gateway.store({ kind: 'left', user: 'U1' });
+    await open();
+    await part('event').filter({ hasText: /^Bob Builder joined$/ }).waitFor();
+  },
+
+  async 'a conversation with somebody who has no account cannot be written to'({ gateway, open, part, page }) {
+    gateway.profiles[0].noAccount = true;
+    await open('<actor-cluster-room direct="bob"></actor-cluster-room>');
+    await page.getByPlaceholder('This person has no account here').waitFor();
+    assert.equal(await part('input').isEditable(), false);
+  },
+
   async 'a reply quotes the message that it answers, and a bot is labelled'({ gateway, open, part, say }) {
     gateway.profiles.push({ user: 'helper', displayName: 'Ada', bot: true });
     gateway.store({ text: 'Delete it?' });

@@ -164,6 +164,35 @@ public sealed class HistoryTests(ITestOutputHelper output)
             string.Join(' ', (await node.Rooms.MessagesAsync(room, reader: reader)).Select(message => message.Text));
     }
 
+    [Theory]
+    [InlineData("nothing", false)]
+    [InlineData("an imported message", true)]
+    [InlineData("a message from here", true)]
+    public async Task A_late_mapping_leaves_one_conversation_unless_the_earlier_has_more(string more, bool keepsBoth)
+    {
+        using var files = new HistoryFiles();
+        await using var net = new TestNet(output);
+        var node = (await net.StartInOrderAsync("one"))[0];
+        var history = node.Get<IChatHistory>();
+        string[] lines =
+        [
+            """{"kind":"room","direct":["ann","bob"],"source":"d1"}""",
+            Message(1, "ann", "first"),
+            Message(2, "bob", "second"),
+        ];
+        await history.ImportAsync(files.Archive(lines));
+        if (more == "a message from here")
+            await node.Rooms.SayAsync(s_direct, "ann", "own");
+
+        await history.ImportAsync(
+            files.Archive(more == "an imported message" ? [lines[0], lines[2]] : lines),
+            new() { Users = new Dictionary<string, string> { ["bob"] = "b2" } }
+        );
+
+        string[] expected = [RoomName.Direct("ann", "b2"), .. keepsBoth ? [s_direct] : (string[])[]];
+        Assert.Equal(expected.Order(), (await node.Rooms.RoomsOfAsync("ann")).Select(own => own.Room).Order());
+    }
+
     [Fact]
     public async Task A_mapping_to_ids_that_no_account_has_is_rejected()
     {

@@ -216,6 +216,7 @@ internal sealed class ImportRun
     {
         var (key, wanted) = given;
         var kind = RoomKey.KindOf(key);
+        List<TargetRoom> replaced = [];
 
         // A room continues where it was imported, even if its original was renamed or this run has a prefix.
         foreach (var source in new[] { wanted.Source, wanted.PlainSource }.OfType<string>().Distinct())
@@ -226,8 +227,12 @@ internal sealed class ImportRun
             {
                 if (earlier.Count > 0 && !earlier.Contains(key))
                     wanted = wanted with { Losses = [.. wanted.Losses, Reason.OtherUsers] };
-                foreach (var other in earlier.Where(other => other != key))
-                    await WithdrawAsync(new(other, wanted with { Source = source }), key, cancel).ConfigureAwait(false);
+                replaced =
+                [
+                    .. earlier.Except([key]).Select(other => new TargetRoom(other, wanted with { Source = source })),
+                ];
+                foreach (var other in replaced)
+                    await WithdrawAsync(other, key, cancel).ConfigureAwait(false);
                 break;
             }
 
@@ -251,7 +256,7 @@ internal sealed class ImportRun
         await LoadAsync(room).ConfigureAwait(false);
         if (room.Past.LastImportedSeq > 0)
             room.KeepOut(_users.SuccessorsOf);
-        return new RoomImport(this, room);
+        return new RoomImport(this, room) { Replaced = replaced };
     }
 
     /// <summary>Takes a conversation from the accounts to which an earlier mapping gave it, and this one does not.</summary>

@@ -35,6 +35,9 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
     /// </summary>
     public long Size => _files > 0 ? int.MaxValue : 1 + room.Wanted.Members!.Count + _entries + (_characters >> 8);
 
+    /// <summary>The conversations that this one was imported as when one of its users had another id.</summary>
+    public IReadOnlyList<TargetRoom> Replaced { get; init; } = [];
+
     /// <summary>Why the whole room is left out; null if it is not.</summary>
     private Reason? Objection =>
         room.IsDirect && RoomKey.UsersOf(room.Key).Any(run.Limits.Erased.Contains) ? Reason.ErasedUser
@@ -66,6 +69,7 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
         {
             await ReachStateAsync(cancel).ConfigureAwait(false);
             await SetReadPositionsAsync(cancel).ConfigureAwait(false);
+            await HideReplacedAsync(cancel).ConfigureAwait(false);
         }
         else if (Objection is null)
         {
@@ -153,6 +157,24 @@ internal sealed class RoomImport(ImportRun run, TargetRoom room)
         }
 
         throw room.Wanted.Place.Error("another import keeps writing to the room. Run this one again later.");
+    }
+
+    /// <summary>Takes a replaced conversation off the partner's list, unless it has a message of its own.</summary>
+    private async Task HideReplacedAsync(CancellationToken cancel)
+    {
+        if (run.Writer is null)
+            return;
+        foreach (var earlier in Replaced)
+        {
+            await run.LoadAsync(earlier).ConfigureAwait(false);
+            if (!room.Past.Covers(earlier.Past))
+                continue;
+            var hide = RoomKey
+                .UsersOf(earlier.Key)
+                .Intersect(RoomKey.UsersOf(room.Key))
+                .Select(partner => run.Journal.Conversations.Hide(earlier.Key, partner, earlier.Memory.Head));
+            await run.Writer.WriteAsync([.. hide, run.Imports.Reannounce(room)], cancel).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Never marks a message as read that somebody else has written here.</summary>

@@ -81,6 +81,11 @@ internal sealed class RoomPast(uint source)
     public long SeqUpTo(long id) =>
         RunAt(id) is { Length: > 0 } run ? run.Seq + Math.Min(id - run.Id, run.Length - 1) : 0;
 
+    /// <summary>Returns whether another room has no message that this one lacks.</summary>
+    public bool Covers(RoomPast other) =>
+        !other.HasLocalMessages
+        && other._runs.TrueForAll(run => SeqOf(run.Id) > 0 && SeqOf(run.Id + run.Length - 1) > 0);
+
     /// <summary>Returns whether an event would undo what somebody has done here.</summary>
     public bool Overrides(RoomEvent roomEvent) => SubjectOf(roomEvent) is { } subject && _changedHere.Contains(subject);
 

@@ -1,5 +1,6 @@
 // The text box with its files, for new messages, replies and edits. Every change goes to the drafts at once.
 
+import { addressOf } from '../actor-cluster-client.js';
 import { newKey } from '../outbox/shelf.js';
 import { fileBytesMaxOf } from '../store/client-keys.js';
 import { failureOf } from '../store/failures.js';
@@ -35,6 +36,19 @@ import { mayHaveArrived } from '../outbox/commands.js';
 const TO_ALL = /(?<![\w@])@(?:channel|here|everyone|all|room)(?![\p{L}\p{N}_-])/iu;
 const TEXT_MAX = 8000;
 const STREAMED_TEXT_MAX = 32000;
+
+/**
+ * Says why nobody can write to a room; empty if they can.
+ * @param {Conversation} conversation
+ * @param {import('../text/words.js').Words} words
+ */
+function obstacleIn({ isClosed, kind, room, profiles }, { t }) {
+  if (isClosed) return t('error Closed');
+  if (kind !== 'direct') return '';
+  const partner = addressOf(room).name;
+  profiles.want(partner);
+  return profiles.cached(partner).noAccount ? t('This person has no account here, so you cannot write to them.') : '';
+}
 
 export class Composer {
   #options;
@@ -188,9 +202,9 @@ export class Composer {
     const shown = edit?.text ?? text;
     const count = withoutBlankEnds(shown).length;
     const limit = edit && conversation?.find(Number(edit.seq))?.stream ? STREAMED_TEXT_MAX : TEXT_MAX;
-    const isClosed = conversation?.isClosed === true;
-    const isDisabled = !conversation || conversation.state === 'ended' || isClosed;
-    this.#input.placeholder = isClosed ? t('error Closed') : this.#options.placeholder;
+    const obstacle = conversation ? obstacleIn(conversation, this.#options.words) : '';
+    const isDisabled = !conversation || conversation.state === 'ended' || obstacle !== '';
+    this.#input.placeholder = obstacle || this.#options.placeholder;
     if (this.#input.value !== shown) this.#input.value = shown;
     this.node.hidden = conversation?.isReadOnly === true;
     this.#input.readOnly = isDisabled && conversation?.ending?.code !== 'Unreachable';

@@ -105,9 +105,12 @@ export function growLine(line, item, context) {
  * @param {Item[]} items Joins and leaves.
  * @param {LineContext} context
  */
-export function comingsLine(items, { nameOf, words: { tNodes, listOf } }) {
+export function comingsLine(items, { conversation: { profiles }, nameOf, words: { tNodes, listOf } }) {
+  // An imported id leaves when its person joins with their account. That shows as one join.
+  const joined = new Set(items.filter(item => item.kind === 'joined').map(item => item.user));
+  const shown = items.filter(({ user }) => !joined.has(profiles.cached(user).successor ?? ''));
   const sentences = ['joined', 'left'].flatMap(kind => {
-    const users = [...new Set(items.filter(item => item.kind === kind).map(item => item.user))];
+    const users = [...new Set(shown.filter(item => item.kind === kind).map(item => item.user))];
     const names = isolated(listOf(users, nameOf));
     if (users.length === 0) return [];
     if (users.length === 1) return [kind === 'joined' ? tNodes('{user} joined', { user: names }) : tNodes('{user} left', { user: names })];

@@ -223,6 +223,7 @@ export default {
   '{word} notifies nobody.': '{word} benachrichtigt niemanden.',
   'Lifted': 'Aufgehoben',
   'No account': 'Kein Konto',
+  'This person has no account here, so you cannot write to them.': 'Diese Person hat hier kein Konto und kann keine Nachrichten empfangen.',
   'Earlier messages are hidden from one of you': 'Frühere Nachrichten sind für eine der beiden Personen verborgen',
   'Mentions {names}': 'Erwähnt {names}',
   'User {id}': 'Person {id}',

@@ -222,6 +222,8 @@ export default {
   '{word} notifies nobody.': '{word} ne notifie personne.',
   'Lifted': 'Levé',
   'No account': 'Sans compte',
+  'This person has no account here, so you cannot write to them.':
+    'Cette personne n’a pas de compte ici et ne peut pas recevoir de messages.',
   'Earlier messages are hidden from one of you': 'Les messages précédents sont masqués pour l’un de vous',
   'Mentions {names}': 'Mentionne {names}',
   'User {id}': 'Personne {id}',

@@ -217,6 +217,7 @@ export default {
   '{word} notifies nobody.': '{word} では誰にも通知されません。',
   'Lifted': '解除済み',
   'No account': 'アカウントなし',
+  'This person has no account here, so you cannot write to them.': 'この人はアカウントを持っていないため、メッセージを送れません。',
   'Earlier messages are hidden from one of you': '以前のメッセージは一方のユーザーには表示されません',
   'Mentions {names}': 'メンション: {names}',
   'User {id}': 'ユーザー {id}',
