@@ -89,8 +89,12 @@ internal sealed class RoomEventStream(
         try
         {
             await SendAsync(cancel => _response.WriteAsync(Opening, cancel)).ConfigureAwait(false);
-            for (; await PingUntilAsync(next).ConfigureAwait(false); next = events.MoveNextAsync().AsTask())
+            for (var hasEvent = await next.ConfigureAwait(false); hasEvent; )
+            {
                 await SendAsync(cancel => WriteAsync(events.Current, cancel)).ConfigureAwait(false);
+                next = events.MoveNextAsync().AsTask();
+                hasEvent = await PingUntilAsync(next).ConfigureAwait(false) && !stop.IsCancellationRequested;
+            }
         }
         finally
         {
@@ -132,19 +136,26 @@ internal sealed class RoomEventStream(
             cancel
         );
 
+    /// <summary>A cancelled write resets the connection. So a stop cancels only one that waits for the client.</summary>
     private async Task SendAsync(Func<CancellationToken, Task> write)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        timeout.CancelAfter(GatewayLimits.SendTimeout);
+        using var timeout = new CancellationTokenSource(GatewayLimits.SendTimeout);
         try
         {
-            await write(timeout.Token).ConfigureAwait(false);
-            await _response.Body.FlushAsync(timeout.Token).ConfigureAwait(false);
+            var sending = WriteAndFlushAsync();
+            using var stopping = sending.IsCompleted ? default : stop.Register(timeout.Cancel);
+            await sending.ConfigureAwait(false);
         }
         catch (OperationCanceledException cause)
         {
             call.Context.Abort();
             throw new IOException("The event stream was aborted: the client is not reading, or has gone.", cause);
+        }
+
+        async Task WriteAndFlushAsync()
+        {
+            await write(timeout.Token).ConfigureAwait(false);
+            await _response.Body.FlushAsync(timeout.Token).ConfigureAwait(false);
         }
     }
 }

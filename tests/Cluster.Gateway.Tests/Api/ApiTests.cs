@@ -185,6 +185,26 @@ public sealed class ApiTests(TokenApp app) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_stream_that_is_ended_while_it_is_writing_ends_without_a_reset()
+    {
+        var rooms = app.Get<IChatRooms>();
+        await rooms.JoinAsync("writing", "Wes");
+        await Task.WhenAll(Enumerable.Range(0, 200).Select(number => rooms.SayAsync("writing", "Wes", $"{number}")));
+        using var http = app.Http(app.Token("Wes"));
+        for (var round = 0; round < 20; round++)
+        {
+            using var response = await http.GetAsync(
+                "rooms/writing/events?after=0",
+                HttpCompletionOption.ResponseHeadersRead
+            );
+
+            await app.Get<IClientSessions>().DisconnectUserAsync("Wes");
+
+            Assert.Contains("event: ready", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task A_position_that_the_room_never_had_is_rewound()
     {
         await app.Get<IChatRooms>().JoinAsync("rewound", "Ned");
