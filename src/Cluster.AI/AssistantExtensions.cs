@@ -54,7 +54,7 @@ public static class AssistantExtensions
 
         all.Add(user, new Assistant(user, options));
         akka.WithBot(user);
-        var node = CoreFeatures.Of(akka);
+        var node = NodeModules.Of(akka);
         node.State.Capabilities.Add(Assistant.CapabilityOf(user));
         node.Get<JobsFeature>().Parts.Add(all[user].Lane);
 

@@ -81,7 +81,7 @@ internal sealed partial class QuestionFinder(
         if (_assistants.TryGetValue(user, out var assistant))
             return assistant;
         var capability = Assistant.CapabilityOf(user);
-        var features = CoreFeatures.Of(akka);
+        var features = NodeModules.Of(akka);
         return
             features.State.Snapshot.Incarnations.Any(node =>
                 node.State != IncarnationState.Down && node.Has(capability)

@@ -47,7 +47,7 @@ public static class ClusterWebPush
                 throw new ClusterStartException(errors);
             if (services.GetRequiredService<PushServices>().IsEmpty)
                 return Task.CompletedTask;
-            var node = CoreFeatures.Of(services.GetRequiredService<AkkaConfigurationBuilder>());
+            var node = NodeModules.Of(services.GetRequiredService<AkkaConfigurationBuilder>());
             var store = services.GetRequiredService<PushStore>();
             node.Add(services.GetRequiredService<PushFeature>());
             node.Get<FeedFeature>()

@@ -2,6 +2,7 @@ using System.Net.WebSockets;
 using System.Security.Claims;
 using ActorCluster.Admin;
 using ActorCluster.Commands;
+using ActorCluster.Diagnostics;
 using ActorCluster.Gateway.Tests.Hosts;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;

@@ -1,5 +1,6 @@
 using ActorCluster.Controllers;
 using ActorCluster.Diagnostics;
+using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Placement;
 
@@ -9,14 +10,16 @@ namespace ActorCluster.Admin;
 /// <param name="Node">The node's state.</param>
 /// <param name="Controllers">The node's controllers.</param>
 /// <param name="Diagnostics">The node's diagnostic findings and shard counts.</param>
-/// <param name="Links">The capacities of the links between zones.</param>
 /// <param name="Options">All options of the node, for the support bundle.</param>
-/// <param name="Description">The value of <c>Cluster:Description</c>.</param>
 internal sealed record AdminSources(
     NodeState Node,
     ControllerRegistry Controllers,
     DiagnosticsFeature Diagnostics,
-    ZoneLinks Links,
-    object Options,
-    string Description
-);
+    ClusterOptions Options
+)
+{
+    /// <summary>The capacities of the links between zones.</summary>
+    public ZoneLinks Links { get; } = ZoneLinks.Parse(Options.Placement.Links)!;
+
+    public string Description => Options.Description;
+}

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorCluster.Commands;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
@@ -26,8 +27,8 @@ internal sealed class EffectOperations(NodeState node)
                 row => new JsonObject
                 {
                     ["effect"] = row.GetString(0),
-                    ["sender"] = EffectLog.Shown(row.GetString(1)),
-                    ["receiver"] = EffectLog.Shown(row.GetString(2)),
+                    ["sender"] = RoomEffectsFeature.Shown(row.GetString(1)),
+                    ["receiver"] = RoomEffectsFeature.Shown(row.GetString(2)),
                     ["name"] = row.GetBoolean(7) ? NameOf((byte[])row.GetValue(6)) : "(outcome)",
                     ["since"] = TimeOf(row.GetInt64(3)),
                     ["attempts"] = row.GetInt32(4),
@@ -43,8 +44,8 @@ internal sealed class EffectOperations(NodeState node)
         var waiting = await db.ReadAsync(
                 row => new JsonObject
                 {
-                    ["sender"] = EffectLog.Shown(row.GetString(0)),
-                    ["receiver"] = EffectLog.Shown(row.GetString(1)),
+                    ["sender"] = RoomEffectsFeature.Shown(row.GetString(0)),
+                    ["receiver"] = RoomEffectsFeature.Shown(row.GetString(1)),
                     ["waiting"] = row.GetInt64(2),
                     ["since"] = TimeOf(row.GetInt64(3)),
                 },
@@ -116,7 +117,8 @@ internal sealed class EffectOperations(NodeState node)
                 .ConfigureAwait(false);
             if (found is not [var effect, ..])
                 return new(false, $"Effect {id} is not among the stuck effects.");
-            var name = $"Effect {id} from {EffectLog.Shown(effect.Sender)} to {EffectLog.Shown(effect.Receiver)}";
+            var name =
+                $"Effect {id} from {RoomEffectsFeature.Shown(effect.Sender)} to {RoomEffectsFeature.Shown(effect.Receiver)}";
             var rest = found.Count > ChangedMax ? " That is the limit of one action, and more are left." : "";
             return await ChangeAsync([.. found.Take(ChangedMax).Select(change)]).ConfigureAwait(false) switch
             {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorCluster.Diagnostics;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Admin;

@@ -1,19 +1,22 @@
+using ActorCluster.Chat;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using Akka.Actor;
 
+[assembly: Module<ChatFeature>]
+
 namespace ActorCluster.Chat;
 
 /// <summary>The node feature that hosts chat rooms: public rooms, private rooms and direct conversations.</summary>
 internal sealed class ChatFeature(NodeState node, RoomServices rooms)
-    : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName)
+    : RoomKindFeature(node, rooms, ChatRoomRegion.TypeName),
+        IModule
 {
     private static bool s_isWarm;
-
-    public override IReadOnlyList<WireType> WireTypes => RoomWire.Types;
 
     protected override string ProbeKey => $"\u0001{Node.Name}";
 

@@ -2,18 +2,24 @@ using System.Collections.Immutable;
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
+using ActorCluster.Diagnostics;
+using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<DiagnosticsFeature>]
 
 namespace ActorCluster.Diagnostics;
 
 /// <summary>Periodically checks the node, its shard regions and the database for as long as the node runs.</summary>
-internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFeature> regions) : NodeFeature
+internal sealed class DiagnosticsFeature(NodeState node, EntityHost entities) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("findings", 1, FindingTable.Statements),
         new("findings", 2, FindingTable.ReplicaIdentity),
@@ -22,8 +28,6 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
 
     private volatile NodeDiagnostics? _diagnostics;
     private volatile TaskRunner? _tasks;
-
-    public override IReadOnlyList<Migration> Migrations => Tables;
 
     /// <summary>The node's current findings, with errors before warnings.</summary>
     public ImmutableArray<Finding> Findings => _diagnostics?.Findings ?? [];
@@ -36,14 +40,28 @@ internal sealed class DiagnosticsFeature(NodeState node, IReadOnlyList<RegionFea
     /// <summary>The shard counts of all regions; null until the node starts joining.</summary>
     public ShardCensus? Shards { get; private set; }
 
-    public override void Configure(NodeContext context) => _tasks = context.Tasks;
+    /// <summary>The first round of checks must see all other features started.</summary>
+    public static Turn Turn => Turn.Late;
+
+    public static void AddServices(IServiceCollection services) => services.AddSingleton<NodeReport>();
+
+    public override void Configure(NodeContext context)
+    {
+        _tasks = context.Tasks;
+
+        // An unfenced database cannot stop two instances of an entity from both writing.
+        entities.Setup.Journal.IsUnavailable = () => node.StoreError is not null || IsUnfenced;
+    }
 
     public override void Joining(NodeContext context, MembershipAgent membership) =>
         Shards = new ShardCensus(context.System);
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
-        ImmutableArray<string> ownRegionNames = [.. regions.Select(region => region.Plan?.Name).OfType<string>()];
+        ImmutableArray<string> ownRegionNames =
+        [
+            .. context.Features.OfType<RegionFeature>().Select(region => region.Plan?.Name).OfType<string>(),
+        ];
         _diagnostics = new NodeDiagnostics(
             context.System,
             membership,

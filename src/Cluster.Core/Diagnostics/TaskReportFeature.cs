@@ -1,10 +1,14 @@
 using System.Diagnostics;
 using ActorCluster.Background;
 using ActorCluster.Common;
+using ActorCluster.Diagnostics;
 using ActorCluster.Events;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Storage;
+
+[assembly: Module<TaskReportFeature>]
 
 namespace ActorCluster.Diagnostics;
 
@@ -12,9 +16,9 @@ namespace ActorCluster.Diagnostics;
 /// Publishes the state of this node's background tasks, as a metric, as cluster events and in the
 /// <see cref="TaskTable"/>.
 /// </summary>
-internal sealed class TaskReportFeature(NodeState node) : NodeFeature
+internal sealed class TaskReportFeature(NodeState node) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("tasks", 1, TaskTable.Statements)];
+    public static IReadOnlyList<Migration> Tables { get; } = [new("tasks", 1, TaskTable.Statements)];
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(2);
 
@@ -38,8 +42,6 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature
         DateTimeOffset? RunningSince
     )> _written = [];
     private long _writtenAt;
-
-    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {

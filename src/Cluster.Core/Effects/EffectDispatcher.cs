@@ -41,7 +41,7 @@ internal sealed class EffectDispatcher
     private Exception? _databaseFailure;
     private volatile bool _isStopped;
 
-    public EffectDispatcher(JournalStore journal, EffectPlacement placement, EffectHandover handover, ILogger log)
+    public EffectDispatcher(JournalStore journal, EffectPlacement placement, EffectHandover handover, EffectLog log)
     {
         _journal = journal;
         _table = new EffectTable(journal.Address);
@@ -49,7 +49,7 @@ internal sealed class EffectDispatcher
         Dropped = new DroppedEffects(journal.Address);
         _placement = placement;
         _handover = handover;
-        _log = new EffectLog(log);
+        _log = log;
         _queues = placement.Groups.ToDictionary(group => group, _ => new LaneQueue(StepAsync));
         _otherLanes = new LaneQueue(StepAsync);
     }
@@ -146,7 +146,7 @@ internal sealed class EffectDispatcher
         using var span = Spans.HasListeners ? StartSpan(effect) : null;
         if (await _handover.AttemptAsync(effect).ConfigureAwait(false) is not { } outcome)
             return true;
-        if (ReferenceEquals(outcome, RoomWait.Pending))
+        if (ReferenceEquals(outcome, IRoomEffects.Pending))
         {
             await WriteAsync(_rows.AwaitRoom(effect)).ConfigureAwait(false);
             return false;

@@ -9,24 +9,15 @@ using ActorCluster.Rooms;
 namespace ActorCluster.Effects;
 
 /// <summary>Makes single attempts to hand an effect or an outcome to its receiver. Thread-safe.</summary>
-internal sealed class EffectHandover(
-    EntityKindsFeature kinds,
-    IChatHost chat,
-    MessageFilters? filters,
-    Task<JobIntake> jobs,
-    TimeSpan roomAwaitedMax
-)
+internal sealed class EffectHandover(EntityKindsFeature kinds, IRoomEffects? rooms, Task<JobIntake> jobs)
 {
-    private readonly TrustedCalls _rooms = new(chat);
-    private readonly RoomWait _wait = new(chat, roomAwaitedMax);
-    private readonly CommandDispatcher _messages = new(chat) { Filters = filters };
     private readonly StoredEntities _stored = new(kinds.Journal);
     private readonly EntityJournal _journal = kinds.Host.Setup.Journal;
 
     /// <summary>
     /// Returns the outcome with which the caller must end the effect. Returns null if the receiver's own commit has
     /// ended it, or if it is the outcome of a job that has not ended. A rejection changes nothing in the receiver, so
-    /// it may be decided again until the caller has stored it. <see cref="RoomWait.Pending"/> ends nothing.
+    /// it may be decided again until the caller has stored it. <see cref="IRoomEffects.Pending"/> ends nothing.
     /// </summary>
     /// <exception cref="CallFailedException">There was no reply.</exception>
     /// <exception cref="InvalidDataException">The receiver or the sender's rules cannot handle it.</exception>
@@ -39,7 +30,10 @@ internal sealed class EffectHandover(
         return EffectAddress.GroupOf(effect.Receiver) switch
         {
             EffectAddress.Jobs => QueueJobAsync(effect),
-            EffectAddress.Rooms => PostAsync(effect),
+            EffectAddress.Rooms => rooms?.PostAsync(effect)
+                ?? throw new InvalidDataException(
+                    "No running node has chat rooms. Add the package ActorCluster.Core, and call WithChatRooms()."
+                ),
             _ => SendAsync(effect, effect.Body.CommandFor(KindOf(effect.Receiver).Commands), effect.Body.User),
         };
     }
@@ -125,47 +119,5 @@ internal sealed class EffectHandover(
         };
         await (await jobs.ConfigureAwait(false)).AddAsync(job).ConfigureAwait(false);
         return null;
-    }
-
-    /// <summary>
-    /// Always returns an outcome, although a room that accepts the message ends the effect itself.
-    /// </summary>
-    private async Task<StoredOutcome?> PostAsync(WaitingEffect effect)
-    {
-        string room;
-        try
-        {
-            room = _rooms.KeyOf(effect.Body.Room!);
-        }
-        catch (ArgumentException)
-        {
-            return RoomWait.NoRoom; // No room can have that name.
-        }
-
-        if (
-            effect.RoomAwaitedFor is { } waited
-            && await _wait.CheckAsync(room, waited).ConfigureAwait(false) is { } end
-        )
-            return end;
-        var body = effect.Body;
-        var say = new SayCommand("", body.Text!)
-        {
-            Type = body.Type ?? "",
-            Data = body.Data is { } data ? Effect.ValidJson(data) : "",
-            Claim = effect.Claim,
-        };
-        var request = new RoomRequest(room, say, effect.Place.CommandId);
-        var (reply, rejection) = await _messages.DispatchAsync(new Caller(""), request).ConfigureAwait(false);
-        if (rejection is null && reply.Refusal == RoomRefusal.NotInRoom && effect.RoomAwaitedFor is null)
-            return await _wait.CheckAsync(room, TimeSpan.Zero).ConfigureAwait(false) ?? RoomWait.Pending;
-        return rejection switch
-        {
-            null => new(reply.Refusal == RoomRefusal.None ? null : $"{reply.Refusal}"),
-            { RetryAfterMs: not null } or { Code: MessageFilters.Failed } => throw new CallFailedException(
-                CallFailure.Unavailable,
-                rejection.Message
-            ),
-            _ => new(EntityLimits.Shortened(rejection.Message)),
-        };
     }
 }

@@ -7,19 +7,10 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Effects;
 
 /// <summary>The log messages about effects. Thread-safe.</summary>
-internal sealed partial class EffectLog(ILogger log)
+internal sealed partial class EffectLog(ILogger log, IRoomEffects? rooms)
 {
     private readonly LogPace _stuck = new();
     private readonly LogPace _missingRoom = new();
-
-    /// <summary>Returns a sender or receiver for operators, who must not see who is in a direct conversation.</summary>
-    public static string Shown(string address)
-    {
-        if (EffectAddress.GroupOf(address) != EffectAddress.Rooms)
-            return address;
-        var room = EffectAddress.NameOf(address);
-        return RoomKey.KindOf(room) == RoomKind.Direct ? "direct" : OneLine.Sanitize(RoomJournal.IdOf(room));
-    }
 
     /// <summary>
     /// Logs an effect that becomes stuck with this failure. The table has the causes of all failures.
@@ -46,10 +37,13 @@ internal sealed partial class EffectLog(ILogger log)
     public void Dropped(LostWork lost)
     {
         var lacksRoom =
-            EffectAddress.GroupOf(lost.Receiver) == EffectAddress.Rooms && lost.Reason == nameof(RoomRefusal.NotInRoom);
+            EffectAddress.GroupOf(lost.Receiver) == EffectAddress.Rooms && lost.Reason == IRoomEffects.NoRoom.Rejection;
         if (lacksRoom && _missingRoom.IsDue())
             RoomMissing(log, Shown(lost.Sender), Shown(lost.Receiver));
     }
+
+    private string Shown(string address) =>
+        EffectAddress.GroupOf(address) == EffectAddress.Rooms ? rooms?.Show(address) ?? "a room" : address;
 
     [LoggerMessage(
         2380,

@@ -2,26 +2,24 @@ using ActorCluster.Background;
 using ActorCluster.Chat;
 using ActorCluster.Commands;
 using ActorCluster.Diagnosis;
+using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
+[assembly: Module<EffectsFeature>]
+
 namespace ActorCluster.Effects;
 
 /// <summary>Delivers the effects that entities and the application's transactions have committed.</summary>
-internal sealed class EffectsFeature(
-    NodeState node,
-    EntityKindsFeature kinds,
-    ChatFeature chat,
-    ChatHost rooms,
-    JobsFeature jobs
-) : NodeFeature
+internal sealed class EffectsFeature(NodeState node, EntityKindsFeature kinds, JobsFeature jobs) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("dropped-effects", 1, DroppedEffects.Statements)];
+    public static IReadOnlyList<Migration> Tables { get; } = [new("dropped-effects", 1, DroppedEffects.Statements)];
 
     private const int ExpectedMax = 10_000;
 
@@ -32,11 +30,12 @@ internal sealed class EffectsFeature(
     /// </summary>
     private static readonly int[] s_expectAfterMs = [5, 15, 40, 100, 300, 600, 800];
 
+    private IRoomEffects? _rooms;
     private EffectPlacement? _placement;
     private volatile EffectDispatcher? _dispatcher;
     private int _expected;
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public static void AddServices(IServiceCollection services) => services.AddSingleton<IEffects, TransactionOutbox>();
 
     public override IEnumerable<Finding?> Warnings =>
         [
@@ -46,19 +45,17 @@ internal sealed class EffectsFeature(
             .. _dispatcher?.Dropped.Warnings ?? [],
         ];
 
-    public override void Configure(NodeContext context) =>
-        _placement = new EffectPlacement(node, [.. kinds.Kinds], hasRooms: chat.Plan is not null);
+    public override void Configure(NodeContext context)
+    {
+        _rooms = context.Features.OfType<IRoomEffects>().SingleOrDefault();
+        _placement = new EffectPlacement(node, [.. kinds.Kinds], hasRooms: _rooms?.HasRooms == true);
+    }
 
     public override Task RegionsStartedAsync(NodeContext context, MembershipAgent membership)
     {
-        var handover = new EffectHandover(
-            kinds,
-            rooms,
-            context.Services.GetService<MessageFilters>(),
-            jobs.Intake,
-            node.Times.RoomAwaitedMax
-        );
-        var dispatcher = _dispatcher = new(JournalStore.Of(context.System), _placement!, handover, context.Log);
+        var handover = new EffectHandover(kinds, _rooms, jobs.Intake);
+        var log = new EffectLog(context.Log, _rooms);
+        var dispatcher = _dispatcher = new(JournalStore.Of(context.System), _placement!, handover, log);
         kinds.Rows.EffectCommitted += dispatcher.Wake;
         if (kinds.Kinds.Any(kind => kind.OutcomeBuild is not null))
             jobs.AttemptRecorded += id => dispatcher.Wake($"{EffectAddress.JobLanePrefix}{id}");

@@ -10,6 +10,9 @@ namespace ActorCluster.Entities;
 /// </summary>
 internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
 {
+    /// <summary>The name of the actor that receives what entities and other nodes send to this node.</summary>
+    public const string InboxName = "actorcluster-chat";
+
     private const int BatchHeartbeatEveryMs = 2_000;
 
     /// <summary>The maximum number of subscription renewals that one tick sends.</summary>
@@ -61,10 +64,13 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
 
     public EntityInbox Inbox { get; }
 
+    /// <summary>Gets each message of the inbox first, with its sender, and returns whether it has handled it.</summary>
+    public Func<object, IActorRef, bool>? OtherReceiver { get; set; }
+
     /// <summary>Starts sending. Call it once the node is a member and its shard regions are connected.</summary>
-    public void Start(ActorSystem system, IActorRef inbox)
+    public void Start(ActorSystem system)
     {
-        Inbox.Open(inbox, system.Log);
+        Inbox.Open(system.ActorOf(Props.Create(() => new InboxActor(this)), InboxName), system.Log);
         lock (_ticking) // This tick chooses the route of the first calls, so it must not be skipped.
             Tick();
     }
@@ -127,6 +133,15 @@ internal sealed class EntityHost : IEntitySubscriptions, IAsyncDisposable
         finally
         {
             _ticking.Exit();
+        }
+    }
+
+    private sealed class InboxActor(EntityHost host) : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            if (host.OtherReceiver?.Invoke(message, Sender) != true)
+                host.Inbox.Receive(message, Context);
         }
     }
 }

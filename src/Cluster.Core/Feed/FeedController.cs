@@ -54,7 +54,7 @@ internal sealed class FeedController(
     }
 
     /// <summary>A counter that increases whenever the database has lost commits, for example in a failover.</summary>
-    private long CommitLosses => journal.RollbackCount;
+    private long CommitLosses => journal.Entities.RollbackCount;
 
     public string? Warning => _isRunning && _run is { } run ? WarningOf(run.Backlog) : null;
 

@@ -1,36 +1,32 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
+using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
+[assembly: Module<FeedFeature>]
+
 namespace ActorCluster.Feed;
 
 /// <summary>Runs each feed handler and each webhook as a controller.</summary>
-internal sealed class FeedFeature(
-    NodeState node,
-    ControllerRegistry controllers,
-    RoomJournal journal,
-    PresenceFeature presence,
-    InboxOptions inbox,
-    EntityCalls calls
-) : NodeFeature, IPreparationStep
+internal sealed class FeedFeature : NodeFeature, IPreparationStep, IUserRows, IModule
 {
     /// <summary>The name of a handler's controller is this prefix followed by the handler's name.</summary>
     public const string ControllerPrefix = "feed-";
 
-    public static readonly IReadOnlyList<Migration> Tables =
-    [
-        new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckEventTable(store).Statement]),
-    ];
+    public static IReadOnlyList<Migration> Tables { get; } =
+    [new("feed", 1, store => [new FeedProgressTable(store).Statement, new StuckEventTable(store).Statement])];
 
     /// <summary>
     /// The maximum length of a handler's name. With <see cref="ControllerPrefix"/>, the name of its controller then has
@@ -38,15 +34,47 @@ internal sealed class FeedFeature(
     /// </summary>
     private const int MaxNameLength = 59;
 
+    private readonly NodeState _node;
+    private readonly ControllerRegistry _registry;
+    private readonly RoomJournal _journal;
+    private readonly PresenceFeature _presence;
+    private readonly InboxOptions _inbox;
+    private readonly EntityCalls _calls;
     private readonly List<FeedSetup> _setups = [];
     private readonly Dictionary<string, FeedController> _controllers = [];
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public FeedFeature(
+        NodeState node,
+        ControllerRegistry controllers,
+        ClusterOptions options,
+        RoomJournal journal,
+        PresenceFeature presence,
+        ChatHost host
+    )
+    {
+        _node = node;
+        _registry = controllers;
+        _journal = journal;
+        _presence = presence;
+        _inbox = options.Inbox;
+        _calls = host.Entities.Calls;
+        host.AnswerJobs = new AnswerJobs(node.Store);
+        foreach (var (name, webhook) in options.Webhooks)
+            AddWebhook(name, webhook);
+    }
 
     public IReadOnlyList<FeedSetup> Setups => _setups;
 
     /// <summary>Whether any handler needs the <see cref="INoticePolicy"/>.</summary>
     public bool AsksPolicy { get; private set; }
+
+    public static IReadOnlyList<(string Name, Type Type)> Sections =>
+        [("Webhooks", typeof(Dictionary<string, RoomWebhookOptions>))];
+
+    public static IEnumerable<string> Validate(ClusterOptions options) =>
+        options.Webhooks.SelectMany(webhook => webhook.Value.Validate(webhook.Key, options.Secrets));
+
+    public IEnumerable<StoreStatement> Forget(string user) => [new StuckEventTable(_node.Store).ForgetCauses];
 
     public override IEnumerable<Finding?> Warnings =>
         _controllers.Select(named => Finding.Warning(Codes.FeedStuck, named.Value.Warning, named.Key));
@@ -73,7 +101,7 @@ internal sealed class FeedFeature(
     /// <inheritdoc cref="Add" path="/exception" />
     public void AddMissed<T>(string name, FeedOptions options)
         where T : IMissedMessageHandler =>
-        AddMissed(name, options, inbox.ReplyNotices, (scope, message, user, cancel) =>
+        AddMissed(name, options, _inbox.ReplyNotices, (scope, message, user, cancel) =>
             ScopedInstance.CallAsync<T>(scope, handler =>
                 handler.HandleAsync(new(user, message.Room, message.Entry), cancel)
             )
@@ -89,7 +117,7 @@ internal sealed class FeedFeature(
         FeedOptions options,
         Func<IServiceProvider, FeedEvent, UnreadNotice, CancellationToken, Task> handle,
         INoticeAudience? audience = null
-    ) => AddNotices(name, options, inbox.ReplyNotices, handle, audience);
+    ) => AddNotices(name, options, _inbox.ReplyNotices, handle, audience);
 
     private void AddNotices(
         string name,
@@ -99,7 +127,7 @@ internal sealed class FeedFeature(
         INoticeAudience? audience = null
     )
     {
-        var notices = new UnreadNotices(journal, withReplies);
+        var notices = new UnreadNotices(_journal, withReplies);
         Func<IServiceProvider, FeedEvent, string, CancellationToken, Task> notify = (scope, message, user, cancel) =>
             notices.NotifyAsync(message, user, notice => handle(scope, message, notice, cancel));
         Add(
@@ -113,9 +141,9 @@ internal sealed class FeedFeature(
                         : await audience.NarrowAsync(users).ConfigureAwait(false);
                 },
                 ReachesNobody = audience is null ? null : audience.IsEmptyAsync,
-                GivesWay = () => calls.IsOverloaded,
+                GivesWay = () => _calls.IsOverloaded,
                 Wants = UnreadNotices.IsMessage,
-                Delay = inbox.NoticeDelay,
+                Delay = _inbox.NoticeDelay,
                 Notices = PendingNotices.Unread,
                 WaitsForStreams = true,
             }
@@ -147,13 +175,13 @@ internal sealed class FeedFeature(
                 Recipients = (services, message, cancel) =>
                     MissedMessages.FindRecipientsAsync(
                         message,
-                        journal,
+                        _journal,
                         services.GetRequiredService<IPresence>(),
                         withReplies,
                         cancel
                     ),
                 Wants = feedEvent => MissedMessages.MayHaveRecipients(feedEvent, withReplies),
-                GivesWay = () => calls.IsOverloaded,
+                GivesWay = () => _calls.IsOverloaded,
                 Delay = MissedMessages.Delay,
                 Notices = PendingNotices.Missed,
                 NeedsPresence = true,
@@ -162,7 +190,7 @@ internal sealed class FeedFeature(
         );
 
     /// <inheritdoc cref="Add" path="/exception" />
-    public void AddWebhook(string name, RoomWebhookOptions options)
+    private void AddWebhook(string name, RoomWebhookOptions options)
     {
         var sender = new RoomWebhook(options);
         var feed = $"webhook-{name.ToLowerInvariant()}";
@@ -177,7 +205,7 @@ internal sealed class FeedFeature(
             );
         }
 
-        var withReplies = inbox.ReplyNotices && options.ReplyNotices;
+        var withReplies = _inbox.ReplyNotices && options.ReplyNotices;
         if (options.Types.Contains(WebhookBody.Unread))
             AddNotices($"{feed}-unread", options.Feed, withReplies, (_, message, notice, cancel) =>
                 sender.HandleNoticeAsync(message, notice, cancel)
@@ -190,7 +218,7 @@ internal sealed class FeedFeature(
 
     public override void Configure(NodeContext context)
     {
-        var isPresenceEnabled = presence.Plan is not null;
+        var isPresenceEnabled = _presence.Plan is not null;
         if (!isPresenceEnabled && _setups.Find(setup => setup.NeedsPresence) is { } missed)
             throw new ClusterStartException(
                 $"Feed handler '{missed.Name}' needs to know who is offline. Call WithPresence()."
@@ -200,12 +228,12 @@ internal sealed class FeedFeature(
             var log = context.Services.GetRequiredService<ILogger<IFeedHandler>>();
             var controller = _controllers[setup.Name] = new FeedController(
                 setup,
-                journal,
+                _journal,
                 context.Tasks,
                 context.Services,
                 log
             );
-            controllers.Add(
+            _registry.Add(
                 ControllerPrefix + setup.Name,
                 null,
                 _ => controller,
@@ -213,7 +241,7 @@ internal sealed class FeedFeature(
                 mayOutliveTerm: true
             );
         }
-        node.Meters.ObserveSeconds(Metrics.FeedLag, () =>
+        _node.Meters.ObserveSeconds(Metrics.FeedLag, () =>
             _controllers.Select(controller => (controller.Key, controller.Value.Lag))
         );
     }
@@ -227,7 +255,9 @@ internal sealed class FeedFeature(
     async Task<string?> IPreparationStep.AfterMigrationsAsync(StoreSession db)
     {
         foreach (var setup in _setups)
-            await FeedCursor.CreateAsync(db, node.Store, setup.Name, setup.Options.FromBeginning).ConfigureAwait(false);
+            await FeedCursor
+                .CreateAsync(db, _node.Store, setup.Name, setup.Options.FromBeginning)
+                .ConfigureAwait(false);
         return null;
     }
 }

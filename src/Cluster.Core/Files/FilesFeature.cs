@@ -1,8 +1,14 @@
 using ActorCluster.Background;
 using ActorCluster.Diagnosis;
+using ActorCluster.Files;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
+using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<FilesFeature>]
 
 namespace ActorCluster.Files;
 
@@ -10,12 +16,7 @@ namespace ActorCluster.Files;
 /// Configures a node's file stores and monitors them. A failing store only causes a warning, and the chat continues
 /// without files.
 /// </summary>
-internal sealed class FilesFeature(
-    NodeState node,
-    FileContents contents,
-    FileStoreOptions options,
-    IReadOnlyList<string> secrets
-) : NodeFeature
+internal sealed class FilesFeature(NodeState node, FileContents contents, ClusterOptions options) : NodeFeature, IModule
 {
     /// <summary>The capability of nodes that can search the file stores for stray objects.</summary>
     private const string Capability = "actorcluster:tasks";
@@ -25,6 +26,18 @@ internal sealed class FilesFeature(
     private volatile string?[] _strayWarnings = [];
     private volatile Finding[] _usageWarnings = [];
     private long? _usageCheckedAt;
+
+    public static IReadOnlyList<Migration> Tables { get; } =
+    [
+        new("files", 1, FileTables.Statements),
+        new("files", 2, FileTables.StatementsForStores),
+        new("files", 3, FileTables.StatementsForHashes),
+        new("files", 4, FileTables.StatementsForGivenUp),
+    ];
+
+    public static IReadOnlyList<(string Name, Type Type)> Sections => [("Files", typeof(FileStoreOptions))];
+
+    public static IEnumerable<string> Validate(ClusterOptions options) => options.Files.Validate();
 
     public override IEnumerable<Finding?> Warnings =>
         [
@@ -39,7 +52,7 @@ internal sealed class FilesFeature(
     public override void Configure(NodeContext context)
     {
         contents.Stores.Configure(
-            options,
+            options.Files,
             context.Services.GetService<S3Support>(),
             context.Services.GetServices<IFileStore>()
         );
@@ -49,7 +62,7 @@ internal sealed class FilesFeature(
             store.MinWarningDuration = 3 * node.Times.DiagnosticsInterval;
         }
 
-        contents.Owners.Secrets = secrets;
+        contents.Owners.Secrets = options.Secrets;
         contents.Owners.IsNode = true;
         node.Capabilities.Add(Capability);
     }

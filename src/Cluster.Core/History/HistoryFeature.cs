@@ -1,19 +1,25 @@
 using ActorCluster.Background;
+using ActorCluster.Chat;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
+using ActorCluster.History;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
+[assembly: Module<HistoryFeature>]
+
 namespace ActorCluster.History;
 
 /// <summary>Tells the cluster what imports have written past it.</summary>
-internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore writer, RoomKindFeature chat)
-    : NodeFeature
+internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore writer, ChatFeature chat)
+    : NodeFeature,
+        IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("history", 1, ImportTable.Statements),
         new("history", 2, MappedUsers.Statements),
@@ -27,8 +33,6 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
 
     private readonly ImportTable _imports = new(node.Store, new StoreReader(node.Store, connectionsMax: 1));
     private JournalStore? _writer;
-
-    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public RoomJournal Journal => host.ActorSetup.Journal;
 

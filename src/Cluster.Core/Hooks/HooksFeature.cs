@@ -3,10 +3,16 @@ using ActorCluster.Controller;
 using ActorCluster.Controllers;
 using ActorCluster.Diagnosis;
 using ActorCluster.Events;
+using ActorCluster.Hooks;
+using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
+using ActorCluster.Persistence;
 using Akka.Actor;
+
+[assembly: Module<HooksFeature>]
 
 namespace ActorCluster.Hooks;
 
@@ -14,7 +20,7 @@ namespace ActorCluster.Hooks;
 /// Runs the operator's hooks and health checkers. It also gives the <see cref="NodeController"/> its work: the
 /// controller start hook, then the job schedules, and finally the controller stop hook.
 /// </summary>
-internal sealed class HooksFeature : NodeFeature
+internal sealed class HooksFeature : NodeFeature, IModule
 {
     private readonly NodeState _node;
     private readonly ControllerRegistry _controllers;
@@ -24,29 +30,36 @@ internal sealed class HooksFeature : NodeFeature
     private readonly Checkers _checkers;
     private NodeHooks? _hooks;
 
-    public HooksFeature(
-        NodeState node,
-        ControllerRegistry controllers,
-        HookOptions options,
-        Dictionary<string, CheckerOptions> checkers,
-        JobsFeature jobs
-    )
+    public HooksFeature(NodeState node, ControllerRegistry controllers, ClusterOptions options, JobsFeature jobs)
     {
         _node = node;
         _controllers = controllers;
-        _options = options;
+        _options = options.Hooks;
         _jobs = jobs;
-        _script = new ScriptRunner(node.Name, options.Timeout);
+        _script = new ScriptRunner(node.Name, _options.Timeout);
         _checkers = new Checkers(
             node.Name,
-            [.. checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))],
+            [.. options.Checkers.Select(c => new Checker(c.Key, c.Value, _script, node.Store))],
             node.Events
         );
         controllers.Times = controllers.Times with
         {
-            SwitchTimeout = controllers.Times.SwitchTimeout + options.ControllerStopTimeout,
+            SwitchTimeout = controllers.Times.SwitchTimeout + _options.ControllerStopTimeout,
         };
     }
+
+    /// <summary>The stop hook must run after the other features have stopped.</summary>
+    public static Turn Turn => Turn.Early;
+
+    public static IReadOnlyList<Type> After => [typeof(JournalFeature)];
+
+    public static IReadOnlyList<WireType> WireTypes => NodeControllerWire.Types;
+
+    public static IReadOnlyList<(string Name, Type Type)> Sections =>
+        [("Hooks", typeof(HookOptions)), ("Checkers", typeof(Dictionary<string, CheckerOptions>))];
+
+    public static IEnumerable<string> Validate(ClusterOptions options) =>
+        [.. options.Hooks.Validate(), .. options.Checkers.SelectMany(checker => checker.Value.Validate(checker.Key))];
 
     public override IEnumerable<Finding?> Warnings =>
         [.. _checkers.Warnings, Finding.Warning(Codes.CheckerFails, _hooks?.Warning)];

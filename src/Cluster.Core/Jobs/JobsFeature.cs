@@ -3,11 +3,15 @@ using ActorCluster.Common;
 using ActorCluster.Controllers;
 using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
+using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+
+[assembly: Module<JobsFeature>]
 
 namespace ActorCluster.Jobs;
 
@@ -15,14 +19,11 @@ namespace ActorCluster.Jobs;
 /// Accepts submitted jobs, and runs the jobs of the application's kinds. While this node runs the cluster's built-in
 /// controller, the <i>node controller</i>, it also queues the scheduled jobs.
 /// </summary>
-internal sealed class JobsFeature(
-    NodeState node,
-    ControllerRegistry controllers,
-    Dictionary<string, ScheduleOptions> schedules,
-    Dictionary<string, JobKindOptions> configuredKinds
-) : NodeFeature
+internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers, ClusterOptions options)
+    : NodeFeature,
+        IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("jobs", 1, store => JobSchema.Statements(store)),
         new("jobs", 2, JobSchema.ForTurns),
@@ -52,18 +53,40 @@ internal sealed class JobsFeature(
     /// <summary>The names of the enabled schedules, in lower case as they are stored.</summary>
     public IReadOnlyList<string> Schedules =>
         [
-            .. schedules
-                .Where(schedule => schedule.Value.Enabled)
+            .. options
+                .Schedules.Where(schedule => schedule.Value.Enabled)
                 .Select(schedule => schedule.Key.ToLowerInvariant())
                 .Order(StringComparer.Ordinal),
         ];
 
     public OfferedParts Offered => field ??= new(_connection, node.Clock);
 
+    public static IReadOnlyList<(string Name, Type Type)> Sections =>
+        [
+            ("JobKinds", typeof(Dictionary<string, JobKindOptions>)),
+            ("Schedules", typeof(Dictionary<string, ScheduleOptions>)),
+        ];
+
+    public static IEnumerable<string> Validate(ClusterOptions options) =>
+        [
+            .. options.JobKinds.SelectMany(kind => kind.Value.Validate(kind.Key)),
+            .. options.Schedules.SelectMany(schedule => schedule.Value.Validate(schedule.Key)),
+        ];
+
+    public static void AddServices(IServiceCollection services) =>
+        services
+            .AddSingleton<IJobs>(provider => provider.GetRequiredService<JobClient>())
+            .AddSingleton<IDelayedJobs>(provider => provider.GetRequiredService<JobClient>())
+            .AddSingleton(provider =>
+                ActivatorUtilities.CreateInstance<JobClient>(
+                    provider,
+                    provider.GetRequiredService<JobsFeature>().Intake,
+                    provider.GetRequiredService<ClusterOptions>().Limits.AskTimeout
+                )
+            );
+
     /// <summary>Completes once the node is a member.</summary>
     public Task<JobIntake> Intake => _intake.Task;
-
-    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override IEnumerable<Finding?> Warnings =>
         [
@@ -74,14 +97,16 @@ internal sealed class JobsFeature(
 
     /// <summary>A node without any kind, such as a front end, may share the other nodes' configuration.</summary>
     private IEnumerable<string> UnknownKinds =>
-        from kind in configuredKinds.Keys
+        from kind in options.JobKinds.Keys
         where Kinds.Count > 0 && KindNamed(kind) is null
         select $"Cluster:JobKinds:{kind} has no effect on {node.Name}, whose kinds are: {string.Join(", ", Kinds.Keys)}.";
 
     public override void Configure(NodeContext context)
     {
         _tasks = context.Tasks;
-        foreach (var (name, schedule) in schedules.Where(s => !Kinds.ContainsKey(s.Value.Job.ToLowerInvariant())))
+        foreach (
+            var (name, schedule) in options.Schedules.Where(s => !Kinds.ContainsKey(s.Value.Job.ToLowerInvariant()))
+        )
         {
             var known = string.Join(", ", Kinds.Keys.DefaultIfEmpty("none"));
             throw new ClusterStartException(
@@ -89,7 +114,7 @@ internal sealed class JobsFeature(
             );
         }
 
-        foreach (var (name, configured) in configuredKinds)
+        foreach (var (name, configured) in options.JobKinds)
         {
             var kind = KindNamed(name) ?? name;
             KindOptions[kind] = configured.Over(KindOptions.GetValueOrDefault(kind));
@@ -125,7 +150,7 @@ internal sealed class JobsFeature(
         {
             Parts = Parts,
             KindOptions = KindOptions,
-            Schedules = Schedule.AllOf(schedules),
+            Schedules = Schedule.AllOf(options.Schedules),
             OnRecorded = id => AttemptRecorded?.Invoke(id),
         };
         context.WhileServing.Start(
@@ -142,7 +167,7 @@ internal sealed class JobsFeature(
     {
         var scheduler = _scheduler = new JobScheduler(
             _connection,
-            schedules,
+            options.Schedules,
             () => node.Snapshot.Live.Options.Jobs,
             node.Clock
         );

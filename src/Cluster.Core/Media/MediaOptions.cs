@@ -3,7 +3,7 @@ using ActorCluster.Common;
 
 namespace ActorCluster.Media;
 
-/// <summary>The settings under <c>Cluster:Media</c>, for the audio and video of conferences on this node.</summary>
+/// <summary>The audio and video of conferences on this node.</summary>
 public sealed class MediaOptions
 {
     /// <summary>

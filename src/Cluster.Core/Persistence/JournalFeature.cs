@@ -1,7 +1,11 @@
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
+using ActorCluster.Persistence;
 using ActorCluster.Storage;
+
+[assembly: Module<JournalFeature>]
 
 namespace ActorCluster.Persistence;
 
@@ -9,9 +13,10 @@ namespace ActorCluster.Persistence;
 /// The node feature for ActorCluster's journal and snapshot store. It also runs the probe that checks whether writes
 /// succeed.
 /// </summary>
-internal sealed class JournalFeature(NodeState node) : NodeFeature
+internal sealed class JournalFeature(NodeState node) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("journal", 1, JournalSchema.Statements)];
+    public static IReadOnlyList<Migration> Tables { get; } =
+    [new("journal", 1, JournalSchema.Statements), new("feed-cursors", 1, store => [FeedCursorTable.Statement(store)])];
 
     private readonly TaskCompletionSource _tablesReady = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -19,10 +24,11 @@ internal sealed class JournalFeature(NodeState node) : NodeFeature
     /// Recoveries wait for the tables only in an existing cluster. If the node owns the cluster, an actor that starts
     /// before the node may be blocking the node's start, so it must not wait.
     /// </remarks>
+    [Shared]
     public JournalStore Store =>
         field ??= new(node.Store) { TablesReady = node.OwnsCluster ? Task.CompletedTask : _tablesReady.Task };
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public static Turn Turn => Turn.Early;
 
     public override void Configure(NodeContext context)
     {

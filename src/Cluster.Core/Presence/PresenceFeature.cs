@@ -1,21 +1,29 @@
 using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
+using ActorCluster.Presence;
+using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
 using Akka.Actor;
 
+[assembly: Module<PresenceFeature>]
+
 namespace ActorCluster.Presence;
 
 /// <summary>Starts the shard region that tracks which users are online, and creates its table.</summary>
-internal sealed class PresenceFeature(NodeState node, IPresenceHost host) : RegionFeature(node, PresenceRegion.TypeName)
+internal sealed class PresenceFeature(NodeState node, IPresenceHost host)
+    : RegionFeature(node, PresenceRegion.TypeName),
+        IUserRows,
+        IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("presence", 1, PresenceStore.Statements)];
+    public static IReadOnlyList<Migration> Tables { get; } = [new("presence", 1, PresenceStore.Statements)];
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public static IReadOnlyList<WireType> WireTypes => PresenceWire.Types;
 
-    public override IReadOnlyList<WireType> WireTypes => PresenceWire.Types;
+    public IEnumerable<StoreStatement> Forget(string user) => [new PresenceStore(Node.Store).Delete(user)];
 
     public override async Task<ProbeFailure?> ProbeAsync() =>
         Plan is null || NoHostsWarning is not null

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorCluster.Entities;
 using ActorCluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster;
@@ -20,11 +21,6 @@ internal static class PresenceRegion
 
     /// <summary>The number of buckets. All nodes must agree on it, so it cannot change while a cluster runs.</summary>
     public const int Buckets = 256;
-
-    /// <summary>
-    /// The name of each node's inbox actor, which receives presence messages and announces the node's connected users.
-    /// </summary>
-    public const string InboxName = "actorcluster-chat";
 
     private const int Shards = 64;
 
@@ -65,5 +61,5 @@ internal static class PresenceRegion
     public static string InboxPath(Address node) => InboxPath(node.ToString());
 
     /// <inheritdoc cref="InboxPath(Address)" />
-    public static string InboxPath(string node) => $"{node}/user/{InboxName}";
+    public static string InboxPath(string node) => $"{node}/user/{EntityHost.InboxName}";
 }

@@ -2,16 +2,25 @@ using ActorCluster.Background;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Diagnosis;
+using ActorCluster.Hosting;
+using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
+using ActorCluster.Reports;
 using ActorCluster.Rooms;
+using ActorCluster.Storage;
+using ActorCluster.UserData;
+using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<ReportsFeature>]
 
 namespace ActorCluster.Reports;
 
 /// <summary>
 /// Has what the requests about reports share, carries out unfinished decisions, and deletes expired reports.
 /// </summary>
-internal sealed class ReportsFeature : NodeFeature
+internal sealed class ReportsFeature : NodeFeature, IUserRows, IModule
 {
     private const string Capability = "actorcluster:reports";
 
@@ -30,13 +39,15 @@ internal sealed class ReportsFeature : NodeFeature
     private DateTimeOffset _checkedAt;
     private volatile bool _hasUnseen;
 
-    public ReportsFeature(NodeState node, ChatHost host, RoomJournal journal, ReportEvents events)
+    public ReportsFeature(NodeState node, ChatHost host, RoomJournal journal, JobsFeature jobs, ClusterOptions options)
     {
         _node = node;
         _options = host.Inbox;
         Journal = journal;
-        Events = events;
-        Store = new(node, events.JobsFor);
+        Events = new(jobs);
+        foreach (var (name, webhook) in options.Webhooks)
+            Events.AddWebhook(name, webhook);
+        Store = new(node, Events.JobsFor);
         Enforcer = new(host, journal, Store);
         host.Extensions.Add(this);
     }
@@ -51,6 +62,12 @@ internal sealed class ReportsFeature : NodeFeature
 
     /// <summary>Limits the requests that read all that a user has written.</summary>
     public SemaphoreSlim Searches { get; } = new(2);
+
+    public static IReadOnlyList<Migration> Tables { get; } = [new("reports", 1, ReportTables.Statements)];
+
+    public static void AddServices(IServiceCollection services) => services.AddSingleton<IReports, ReportClient>();
+
+    public IEnumerable<StoreStatement> Forget(string user) => ReportTables.Forget(_node.Store, user);
 
     public override IEnumerable<Finding?> Warnings =>
         [

@@ -8,10 +8,16 @@ namespace ActorCluster.Rooms;
 /// <summary>
 /// The node feature for one kind of room. It defines which keys belong to the kind, its rules and its shard region.
 /// </summary>
-internal abstract class RoomKindFeature(NodeState node, RoomServices rooms, string typeName)
-    : RegionFeature(node, typeName)
+internal abstract class RoomKindFeature : RegionFeature
 {
-    protected RoomServices Rooms { get; } = rooms;
+    protected RoomKindFeature(NodeState node, RoomServices rooms, string typeName)
+        : base(node, typeName)
+    {
+        Rooms = rooms;
+        rooms.Kinds.Add(this);
+    }
+
+    protected RoomServices Rooms { get; }
 
     /// <summary>The key of the room that the readiness probe queries. No user can create that room.</summary>
     protected abstract string ProbeKey { get; }

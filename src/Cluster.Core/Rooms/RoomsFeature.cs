@@ -1,34 +1,35 @@
 using ActorCluster.Background;
+using ActorCluster.ChatRooms;
 using ActorCluster.Diagnosis;
+using ActorCluster.Entities;
 using ActorCluster.Files;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<RoomsFeature>]
 
 namespace ActorCluster.Rooms;
 
 /// <summary>
 /// The node feature for the tables that all kinds of room share. It also runs the retention and the cleanup of files.
 /// </summary>
-internal sealed class RoomsFeature(
-    NodeState node,
-    RoomServices rooms,
-    ClusterRetention retention,
-    JournalStore writer,
-    IReadOnlyList<RoomKindFeature> kinds
-) : NodeFeature
+internal sealed class RoomsFeature(NodeState node, ClusterOptions options, EntityHost entities, JournalStore writer)
+    : NodeFeature,
+        IUserRows,
+        IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("rooms", 1, RoomSchema.Statements),
         new("rooms", 2, RoomSchema.ForApplications),
         new("rooms", 3, RoomSchema.ForConversations),
         new("rooms", 4, RoomSchema.ForBlockers),
-        new("files", 1, FileTables.Statements),
-        new("files", 2, FileTables.StatementsForStores),
-        new("files", 3, FileTables.StatementsForHashes),
-        new("files", 4, FileTables.StatementsForGivenUp),
         new("drafts", 1, DraftTable.Statements),
         new("mentions", 1, store => new MentionTables(store).Statements),
         new("unread", 1, store => new UncountedTable(store).Statements),
@@ -50,21 +51,51 @@ internal sealed class RoomsFeature(
     private static readonly TimeSpan s_purgeEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_hourly = TimeSpan.FromHours(1);
 
-    public RoomJournal Journal => rooms.Journal;
+    private readonly ClusterRetention _retention = new(
+        new(options.Retention.JournalAge, options.Retention.JournalRows),
+        () => node.Snapshot,
+        node.Clock
+    );
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    [Shared]
+    public RoomJournal Journal =>
+        field ??= new(
+            node.Store,
+            () => _retention.Current,
+            node.Clock,
+            options.Inbox.ReplyNotices,
+            options.Inbox.BlocksHide,
+            entities.Setup.Journal
+        );
 
-    public override IEnumerable<Finding?> Warnings => [retention.Check()];
+    [Shared]
+    public FileContents Files => Journal.Files.Contents;
+
+    [Shared]
+    public RoomKinds Kinds { get; } = [];
+
+    public static IReadOnlyList<(string Name, Type Type)> Sections =>
+        [("Retention", typeof(RetentionOptions)), ("Inbox", typeof(InboxOptions))];
+
+    public static IReadOnlyList<WireType> WireTypes => RoomWire.Types;
+
+    public static IEnumerable<string> Validate(ClusterOptions options) =>
+        [.. options.Inbox.Validate(), .. options.Retention.Validate()];
+
+    public static void AddServices(IServiceCollection services) =>
+        services.AddSingleton<IRoomFiles>(provider => provider.GetRequiredService<RoomsFeature>().Journal.Files);
+
+    public override IEnumerable<Finding?> Warnings => [_retention.Check()];
 
     public override void Configure(NodeContext context)
     {
-        if (kinds.Any(kind => kind.Plan is not null))
-            node.Capabilities.Add(retention.Own.ToCapability());
+        if (Kinds.IsAnyEnabled)
+            node.Capabilities.Add(_retention.Own.ToCapability());
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (kinds.All(kind => kind.Plan is null))
+        if (!Kinds.IsAnyEnabled)
             return;
         context.Run(
             new(TaskNames.FileCleanup, "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
@@ -87,7 +118,7 @@ internal sealed class RoomsFeature(
                 Clock = node.Clock,
             }
         );
-        if (retention.Own.Age == TimeSpan.Zero)
+        if (_retention.Own.Age == TimeSpan.Zero)
             return;
         var expiry = new RoomExpiry(writer.DisposeWith(context.System), s_shortDelay, node.Clock);
         context.Run(
@@ -104,6 +135,14 @@ internal sealed class RoomsFeature(
         );
     }
 
+    public IEnumerable<StoreStatement> Forget(string user) =>
+        [
+            .. Journal.Mentions.Tables.Forget(user),
+            .. new UncountedTable(node.Store).Forget(user),
+            Journal.Drafts.Forget(user),
+            IUserRows.Delete(node.Store, RoomSchema.DisplayNames, user),
+        ];
+
     public override Task StoppedAsync()
     {
         Journal.Dispose();
@@ -116,7 +155,7 @@ internal sealed class RoomsFeature(
     /// </summary>
     private async Task<NextStep> ExpireAsync(RoomExpiry expiry, NodeContext context, CancellationToken stop)
     {
-        if (retention.Current.Age is not { Ticks: > 0 } age)
+        if (_retention.Current.Age is not { Ticks: > 0 } age)
             return NextStep.AfterPeriod;
         var pass = await expiry.PassAsync(age, RulesOf, stop).ConfigureAwait(false);
         if (pass.Rooms > 0)
@@ -146,10 +185,10 @@ internal sealed class RoomsFeature(
     /// Returns whether this node takes part in the maintenance that all nodes share. It does unless it is draining and
     /// another member can do the work.
     /// </summary>
-    private bool TakesItsShare() => TaskPlacement.TakesItsShare(node, kinds.Select(kind => kind.Plan?.Role));
+    private bool TakesItsShare() => TaskPlacement.TakesItsShare(node, Kinds.Select(kind => kind.Plan?.Role));
 
     private IRoomRules? RulesOf(string key) =>
-        kinds
+        Kinds
             .Where(kind => kind.Plan is not null)
             .Select(kind => kind.NewRules(key))
             .FirstOrDefault(rules => rules is not null);

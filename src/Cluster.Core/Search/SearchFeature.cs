@@ -1,27 +1,27 @@
 using ActorCluster.Background;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Rooms;
+using ActorCluster.Search;
 using ActorCluster.Storage;
+
+[assembly: Module<SearchFeature>]
 
 namespace ActorCluster.Search;
 
 /// <summary>
 /// Runs the <see cref="SearchIndexer"/> on the oldest cluster member that hosts rooms and has the index enabled.
 /// </summary>
-internal sealed class SearchFeature(
-    NodeState node,
-    MessageSearch search,
-    bool isIndexEnabled,
-    IReadOnlyList<RoomKindFeature> kinds
-) : NodeFeature
+internal sealed class SearchFeature(NodeState node, MessageSearch search, ClusterOptions options, RoomKinds kinds)
+    : NodeFeature,
+        IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
-    [
-        new("search", 2, store => new IndexTables(store).Statements),
-    ];
+    public static IReadOnlyList<Migration> Tables { get; } =
+    [new("search", 2, store => new IndexTables(store).Statements)];
 
     /// <summary>
     /// The entry in <see cref="NodeState.Capabilities"/> by which a node announces that it can build the index.
@@ -34,7 +34,7 @@ internal sealed class SearchFeature(
 
     public MessageSearch Search => search;
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public static IReadOnlyList<(string Name, Type Type)> Sections => [("Search", typeof(SearchOptions))];
 
     public override IEnumerable<Finding?> Warnings =>
         Backlog > search.Sizes.BacklogMax
@@ -50,23 +50,21 @@ internal sealed class SearchFeature(
 
     private long PercentDone => 100 - (100 * _backlog / Math.Max(_backlog, _largestBacklog));
 
-    private bool AreRoomsEnabled => kinds.Any(kind => kind.Plan is not null);
-
     private long Backlog => _backlog > 0 && node.IsSelf(Indexer) ? _backlog : 0;
 
     private Incarnation? Indexer => TaskPlacement.OldestWith(node, IndexCapability);
 
     public override void Configure(NodeContext context)
     {
-        search.ExpectsIndex = isIndexEnabled;
-        if (isIndexEnabled && AreRoomsEnabled)
+        search.ExpectsIndex = options.Search.Index;
+        if (options.Search.Index && kinds.IsAnyEnabled)
             node.Capabilities.Add(IndexCapability);
         node.Meters.ObserveCount(Metrics.SearchBacklog, () => Backlog);
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (AreRoomsEnabled)
+        if (kinds.IsAnyEnabled)
             context.WhileServing.Start(stop => RunAsync(context.Tasks, stop), context.Log);
     }
 
@@ -81,7 +79,7 @@ internal sealed class SearchFeature(
         )
         {
             // If no node has the index enabled, any node may drop it.
-            ShouldRunHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !isIndexEnabled,
+            ShouldRunHere = () => Indexer is { } chosen ? node.IsSelf(chosen) : !options.Search.Index,
         };
         await tasks.RunAsync(task, stop).ConfigureAwait(false);
     }
@@ -90,7 +88,7 @@ internal sealed class SearchFeature(
     {
         try
         {
-            if (!isIndexEnabled)
+            if (!options.Search.Index)
             {
                 await indexer.DropAsync(stop).ConfigureAwait(false);
                 return NextStep.After(s_dropInterval);

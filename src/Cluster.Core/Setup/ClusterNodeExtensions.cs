@@ -2,6 +2,7 @@ using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
+using ActorCluster.Import;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
@@ -84,90 +85,25 @@ public static class ClusterNodeExtensions
         ));
         AkkaConflicts.Resolve(akka);
         akka.AddHocon(AkkaDefaults.For(options), HoconAddMode.Append).AddSetup(node.Get<OwnClusterFeature>().Routes);
-        CoreFeatures.Add(akka, node, new OptionsFeature(state, options, section.Path) { Imported = imported.Keys });
+        NodeModules.Add(akka, node, new OptionsFeature(state, options, section.Path));
+        node.Get<ImportFeature>().Imported = imported.Keys;
         return akka.WithActors(async (system, _) => await node.Stages.StartAsync(system).ConfigureAwait(false));
     }
-
-    /// <summary>Hosts chat rooms on every node. The application calls them through <see cref="IChatRooms"/>.</summary>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka) =>
-        Enable<ChatFeature>(akka, role: null);
-
-    /// <summary>
-    /// Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.
-    /// </summary>
-    /// <remarks>
-    /// If this method, <c>WithPresence</c> or <c>WithConferences</c> is called twice, the last call decides the role,
-    /// so a later call without a role removes it. Their shard regions are called <c>actorcluster-room</c>,
-    /// <c>actorcluster-presence</c> and <c>actorcluster-conference</c>; the application must not use these names.
-    /// During a network partition, a room on the caller's side keeps working if its shard has been used before. A new
-    /// shard needs the coordinator, which may be on the other side.
-    /// </remarks>
-    /// <param name="akka">
-    /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
-    /// </param>
-    /// <param name="role">
-    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
-    /// </param>
-    /// <exception cref="InvalidOperationException">
-    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
-    /// </exception>
-    /// <exception cref="ClusterStartException">
-    /// Settings are invalid, or there is no SQLite or PostgreSQL database to use.
-    /// </exception>
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role) =>
-        Enable<ChatFeature>(akka, role);
-
-    /// <summary>
-    /// Hosts conferences on every node. The application calls them through <see cref="IConferences"/>.
-    /// </summary>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka) =>
-        Enable<ConferencesFeature>(akka, role: null);
-
-    /// <summary>
-    /// Hosts conferences on the members that have a role. Other nodes that make this call reach them there.
-    /// </summary>
-    /// <param name="akka">
-    /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
-    /// </param>
-    /// <param name="role">
-    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
-    /// </param>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithConferences(this AkkaConfigurationBuilder akka, string? role) =>
-        Enable<ConferencesFeature>(akka, role);
-
-    /// <summary>
-    /// Hosts presence, which tracks the users that are online, on every node. The application calls it through
-    /// <see cref="IPresence"/>.
-    /// </summary>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka) =>
-        Enable<PresenceFeature>(akka, role: null);
-
-    /// <summary>
-    /// Hosts presence on the members that have a role. Other nodes that make this call reach it there.
-    /// </summary>
-    /// <param name="akka">
-    /// The builder inside <c>AddAkka</c>, after <see cref="WithClusterNode"/> or after <c>WithClustering</c>.
-    /// </param>
-    /// <param name="role">
-    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
-    /// </param>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
-    public static AkkaConfigurationBuilder WithPresence(this AkkaConfigurationBuilder akka, string? role) =>
-        Enable<PresenceFeature>(akka, role);
 
     /// <summary>
     /// Adds ActorCluster's journal and snapshot store to an existing cluster. The default plugins stay as they are: an
     /// actor opts in with the ids of <see cref="Persistence.ClusterPersistence"/>. After <see cref="WithClusterNode"/>
     /// it does nothing.
     /// </summary>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    /// <exception cref="InvalidOperationException">
+    /// Neither <c>WithClusterNode</c> nor <c>WithClustering</c> was called before.
+    /// </exception>
+    /// <exception cref="ClusterStartException">
+    /// Settings are invalid, or there is no SQLite or PostgreSQL database to use.
+    /// </exception>
     public static AkkaConfigurationBuilder WithClusterPersistence(this AkkaConfigurationBuilder akka)
     {
-        CoreFeatures.Of(akka);
+        NodeModules.Of(akka);
         return akka;
     }
 
@@ -180,14 +116,14 @@ public static class ClusterNodeExtensions
     /// Gets the services of a new scope. It is retried while the database is unavailable. Any other exception rejects
     /// the start, with its message.
     /// </param>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    /// <inheritdoc cref="WithClusterPersistence" path="/exception" />
     public static AkkaConfigurationBuilder WithDatabaseSetup(
         this AkkaConfigurationBuilder akka,
         Func<IServiceProvider, CancellationToken, Task> setUp
     )
     {
         ArgumentNullException.ThrowIfNull(setUp);
-        var node = CoreFeatures.Of(akka);
+        var node = NodeModules.Of(akka);
         node.State.Store.Postgres.HasApplicationPool = true;
         node.Add(new DatabaseSetupFeature(node.State.Store, setUp));
         return akka;
@@ -202,14 +138,14 @@ public static class ClusterNodeExtensions
     /// Is called several times. The node then sets the host, the login and the initializer.
     /// </param>
     /// <exception cref="ArgumentException"><c>NoResetOnClose</c> is turned off.</exception>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    /// <inheritdoc cref="WithClusterPersistence" path="/exception" />
     public static AkkaConfigurationBuilder WithDatabasePool(
         this AkkaConfigurationBuilder akka,
         Action<Npgsql.NpgsqlDataSourceBuilder> configure
     )
     {
         ArgumentNullException.ThrowIfNull(configure);
-        var connections = CoreFeatures.Of(akka).State.Store.Postgres;
+        var connections = NodeModules.Of(akka).State.Store.Postgres;
         connections.HasApplicationPool = true;
         connections.Application.Add(configure);
         return akka;
@@ -222,7 +158,7 @@ public static class ClusterNodeExtensions
     /// <param name="akka">The builder inside <c>AddAkka</c>.</param>
     /// <param name="schema">The exact name, usually <c>public</c>. A missing schema is created.</param>
     /// <exception cref="ArgumentException">That is not the name of one schema.</exception>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    /// <inheritdoc cref="WithClusterPersistence" path="/exception" />
     public static AkkaConfigurationBuilder WithTablesInSchema(this AkkaConfigurationBuilder akka, string schema)
     {
         ArgumentNullException.ThrowIfNull(schema);
@@ -235,22 +171,15 @@ public static class ClusterNodeExtensions
     /// As <see cref="WithTablesInSchema"/>, with the cluster's schema, so that backups include your tables. Without
     /// either call, <see cref="ClusterDatabase.CreateConnection"/> has put them there too.
     /// </summary>
-    /// <inheritdoc cref="WithChatRooms(AkkaConfigurationBuilder, string)" path="/exception" />
+    /// <inheritdoc cref="WithClusterPersistence" path="/exception" />
     public static AkkaConfigurationBuilder WithTablesInClusterSchema(this AkkaConfigurationBuilder akka) =>
         UseSchema(akka, null);
 
     private static AkkaConfigurationBuilder UseSchema(AkkaConfigurationBuilder akka, string? schema)
     {
-        var connections = CoreFeatures.Of(akka).State.Store.Postgres;
+        var connections = NodeModules.Of(akka).State.Store.Postgres;
         connections.HasApplicationPool = true;
         connections.Application.UseSchema(schema);
-        return akka;
-    }
-
-    private static AkkaConfigurationBuilder Enable<T>(AkkaConfigurationBuilder akka, string? role)
-        where T : RegionFeature
-    {
-        CoreFeatures.Of(akka).Get<T>().Enable(string.IsNullOrWhiteSpace(role) ? null : role.Trim());
         return akka;
     }
 }

@@ -36,31 +36,10 @@ internal static class ClusterOptionsValidator
 
     private static IEnumerable<string> ValidateFeatures(ClusterOptions options) =>
         [
-            .. ValidateMediaAddress(options),
             .. ValidateGeneralSettings(options),
-            .. ValidateOperations(options),
             .. ValidateLimits(options),
-            .. MediaOptionsValidator.FindErrors(options.Media),
+            .. options.Modules.All.SelectMany(module => module.Validate(options)),
         ];
-
-    private static IEnumerable<string> ValidateMediaAddress(ClusterOptions options)
-    {
-        var node = options.Node;
-        // DisableLan normally requires a public media address. The exception is a node whose client URL came from an
-        // imported host list (IsListed) and is a LAN address or a host name. Its clients are taken to be in the LAN,
-        // where they can reach a LAN media address too.
-        var servesLan =
-            node.IsListed
-            && Uri.TryCreate(node.Clients, UriKind.Absolute, out var url)
-            && (LanAddress.IsLocal(url.IdnHost) || url.HostNameType == UriHostNameType.Dns);
-        var needsPublicAddress = node.DisableLan && !servesLan && options.Media.IsOn;
-        if (
-            needsPublicAddress
-            && (options.Media.PublicAddress.Length == 0 || LanAddress.IsLocal(options.Media.PublicAddress))
-        )
-            yield return $"Cluster:Media:PublicAddress is '{options.Media.PublicAddress}', "
-                + "so media would announce a LAN address; give a public one, or set Cluster:Node:DisableLan to false.";
-    }
 
     private static IEnumerable<string> ValidateLink(NodeOptions node)
     {
@@ -95,15 +74,6 @@ internal static class ClusterOptionsValidator
                 + "for example https://example.com/chat.";
         if (string.IsNullOrWhiteSpace(options.Data))
             yield return "Cluster:Data is empty; give a folder on a local file system, for example data.";
-        foreach (var error in options.Backup.Validate(TimeProvider.System.GetUtcNow()))
-            yield return error;
-        if (PlacementRules.PolicyOf(options.Placement.Policy) is null)
-            yield return $"Cluster:Placement:Policy is '{options.Placement.Policy}'; "
-                + $"give {string.Join(" or ", PlacementRules.Policies.Select(policy => policy.Name))}. "
-                + "To use a policy of your own, register it as a service.";
-        if (ZoneLinks.Parse(options.Placement.Links) is null)
-            yield return $"Cluster:Placement:Links is '{options.Placement.Links}'; "
-                + "give zones and Mbit/s, for example berlin/paris=100, berlin/rome=50.";
     }
 
     private static IEnumerable<string> ValidateSecret(ClusterOptions options)
@@ -118,28 +88,10 @@ internal static class ClusterOptionsValidator
                 + "give a long random text, for example the output of: openssl rand -hex 32";
     }
 
-    private static IEnumerable<string> ValidateOperations(ClusterOptions options) =>
-        [
-            .. options.Files.Validate(),
-            .. options.Hooks.Validate(),
-            .. options.Notify.Validate(),
-            .. options.Inbox.Validate(),
-            .. options.Webhooks.SelectMany(w => w.Value.Validate(w.Key, options.Secrets)),
-            .. options.JobKinds.SelectMany(kind => kind.Value.Validate(kind.Key)),
-            .. options.Schedules.SelectMany(s => s.Value.Validate(s.Key)),
-            .. options.Checkers.SelectMany(c => c.Value.Validate(c.Key)),
-            .. options
-                .Secrets.Intersect(CommaList.Split(options.Notify.Webhook.Secret))
-                .Select(_ =>
-                    "Cluster:Notify:Webhook:Secret is the cluster's secret, which the receiver must not know; "
-                    + "give another one."
-                ),
-        ];
-
     private static IEnumerable<string> ValidateLimits(ClusterOptions options)
     {
         var limits = options.Limits;
-        var retention = options.Retention;
+
         if (limits.PassivateAfter < TimeSpan.FromSeconds(1) || limits.PassivateAfter > TimeSpan.FromDays(1))
             yield return $"Cluster:Limits:PassivateAfter is {limits.PassivateAfter}; give 1 s to 1 day.";
         if (limits.AskTimeout < TimeSpan.FromMilliseconds(10) || limits.AskTimeout > TimeSpan.FromMinutes(5))
@@ -173,14 +125,5 @@ internal static class ClusterOptionsValidator
         foreach (var (name, messages) in rateLimits)
             if (messages is < 0 or > 1_000_000)
                 yield return $"Cluster:Limits:{name} is {messages}; give 1 to 1,000,000 a minute, or 0 for no limit.";
-        if (
-            retention.JournalAge != TimeSpan.Zero
-            && (retention.JournalAge < TimeSpan.FromDays(2) || retention.JournalAge > TimeSpan.FromDays(36500))
-        )
-            yield return $"Cluster:Retention:JournalAge is {retention.JournalAge}; "
-                + "give 2 to 36,500 days, for example 365.00:00:00, or 0 to keep history of any age.";
-        if (retention.JournalRows is not (0 or (>= 10_000 and <= 1_000_000_000_000)))
-            yield return $"Cluster:Retention:JournalRows is {retention.JournalRows}; "
-                + "give 10,000 or more, or 0 to keep any number.";
     }
 }

@@ -47,7 +47,7 @@ public static class EntityExtensions
         where TEvent : class
     {
         options ??= new EntityOptions();
-        var node = CoreFeatures.Of(akka);
+        var node = NodeModules.Of(akka);
         var kinds = node.Get<EntityKindsFeature>();
         var created = CreateKind(kind, rules, options, kinds.Kinds, kinds.Find);
         var role = string.IsNullOrWhiteSpace(options.Role) ? null : options.Role.Trim();

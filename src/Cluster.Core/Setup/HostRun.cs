@@ -134,7 +134,7 @@ internal sealed class HostRun
             );
             return;
         }
-        _node = CoreFeatures.Of(akka);
+        _node = NodeModules.Of(akka);
         var nodeOptions = _node.State.Options.Node;
         var (key, address) =
             nodeOptions.Bind.Length > 0

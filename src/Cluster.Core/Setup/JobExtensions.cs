@@ -28,7 +28,7 @@ public static class JobExtensions
         kind = kind?.ToLowerInvariant() ?? ControllerNames.FromType(typeof(T));
         if (!PlainName.IsValid(kind))
             throw new ClusterStartException($"WithJob: the kind is '{kind}'; {PlainName.FixHint}.");
-        return CoreFeatures.Of(akka).Get<JobsFeature>().Kinds.TryAdd(kind, typeof(T))
+        return NodeModules.Of(akka).Get<JobsFeature>().Kinds.TryAdd(kind, typeof(T))
             ? akka
             : throw new ClusterStartException($"WithJob: there are two kinds named '{kind}'; rename one.");
     }
@@ -51,7 +51,7 @@ public static class JobExtensions
     {
         ArgumentNullException.ThrowIfNull(options);
         kind ??= ControllerNames.FromType(typeof(T));
-        CoreFeatures.Of(akka.WithJob<T>(kind)).Get<JobsFeature>().KindOptions[kind] = options;
+        NodeModules.Of(akka.WithJob<T>(kind)).Get<JobsFeature>().KindOptions[kind] = options;
         return akka;
     }
 }

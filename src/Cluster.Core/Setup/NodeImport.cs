@@ -18,7 +18,7 @@ internal static class NodeImport
         var files = defaults.Import;
 
         // Binding errors are ignored here, because they are reported when the whole section is bound.
-        _ = ClusterOptionsBinder.Bind(files, section.GetSection(nameof(defaults.Import)));
+        _ = ClusterOptionsBinder.Bind(files, section.GetSection("Import"));
         var imported = ImportResult.FromFiles([
             .. new[] { files.CamIni, files.LoadBalanceXml, files.FactoryXml }
                 .Where(path => path.Length > 0)

@@ -1,4 +1,5 @@
 using ActorCluster.Admin;
+using ActorCluster.Diagnostics;
 using ActorCluster.Storage;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
@@ -73,14 +74,14 @@ public static class PlatformExtensions
         return checks.Add(
             new HealthCheckRegistration(
                 Name,
-                services => new NodeCheck(services.GetRequiredService<IGatewayNode>()),
+                services => new NodeCheck(services.GetRequiredService<NodeReport>()),
                 null,
                 ["ready"]
             )
         );
     }
 
-    private sealed class NodeCheck(IGatewayNode node) : IHealthCheck
+    private sealed class NodeCheck(NodeReport node) : IHealthCheck
     {
         public Task<HealthCheckResult> CheckHealthAsync(
             HealthCheckContext context,

@@ -21,12 +21,6 @@ internal abstract class RegionFeature(NodeState node, string typeName) : NodeFea
     /// <summary>The region or its proxy; null before it has started, and if the feature is not enabled.</summary>
     public IActorRef? Region { get; private set; }
 
-    /// <summary>
-    /// The types that the feature sends and stores. They are registered even if it is not enabled, since other nodes
-    /// may have it.
-    /// </summary>
-    public abstract IReadOnlyList<WireType> WireTypes { get; }
-
     /// <summary>A warning if the feature is enabled and no member has its role; otherwise null.</summary>
     public string? NoHostsWarning => Node.System is { } system ? Plan?.NoHostsWarning(system) : null;
 

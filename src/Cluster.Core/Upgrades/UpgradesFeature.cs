@@ -1,29 +1,34 @@
 using ActorCluster.Commands;
+using ActorCluster.Feed;
+using ActorCluster.Files;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
+using ActorCluster.Search;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
+
+[assembly: Module<UpgradesFeature>]
 
 namespace ActorCluster.Upgrades;
 
 /// <summary>
 /// Repairs what earlier releases have stored, and takes over the rooms that the classic engine left in the database,
-/// while the node prepares its schema. It comes after the features whose tables it repairs.
+/// while the node prepares its schema.
 /// </summary>
-internal sealed class UpgradesFeature(NodeState node, ChatHost host) : NodeFeature
+internal sealed class UpgradesFeature(NodeState node, ChatHost host) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("take-over", 1, TakeOver.Statements),
-        new("journal", 2, TagRepair.Statements),
-        new("journal", 3, TagRepair.DropTrigger),
         new("search", 1, FirstSearchIndex.Create),
         new("search", 3, FirstSearchIndex.Retire),
-        new("entities", 4, StaleKeys.Statements),
     ];
 
     private TakeOver? _takeOver;
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    /// <summary>A new feed handler gets the events that are taken over.</summary>
+    public static IReadOnlyList<Type> After => [typeof(SearchFeature), typeof(FilesFeature), typeof(FeedFeature)];
 
     public override IPreparationStep SchemaStep(NodeContext context) =>
         _takeOver = ClassicRoom.CreateTakeOver(

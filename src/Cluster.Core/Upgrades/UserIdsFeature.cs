@@ -1,9 +1,13 @@
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
+using ActorCluster.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<UserIdsFeature>]
 
 namespace ActorCluster.Upgrades;
 
@@ -18,8 +22,10 @@ internal interface IUserIdChoice
 /// Keeps the users of an older database from losing their rooms. Up to 0.5.0, the default id was the user's name, and
 /// the stored ids do not show whether they are names. So on such a database, the application must choose.
 /// </summary>
-internal sealed class UserIdsFeature(NodeState node) : NodeFeature
+internal sealed class UserIdsFeature(NodeState node) : NodeFeature, IModule
 {
+    public static IReadOnlyList<Type> After => [typeof(UpgradesFeature)];
+
     public override IPreparationStep SchemaStep(NodeContext context) =>
         new UserIdCheck(node.Store, context.Services.GetService<IUserIdChoice>());
 }

@@ -1,3 +1,4 @@
+using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
@@ -159,7 +160,7 @@ internal sealed class EntityEraser(EntityKindsFeature kinds, string user)
         }
 
         static string Describe(string sender, string receiver) =>
-            $"An effect from {EffectLog.Shown(sender)} to {EffectLog.Shown(receiver)} waits, and may have the user's "
+            $"An effect from {RoomEffectsFeature.Shown(sender)} to {RoomEffectsFeature.Shown(receiver)} waits, and may have the user's "
             + "data. Erase again once 'actorcluster effects' no longer shows it.";
     }
 }

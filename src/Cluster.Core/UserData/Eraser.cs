@@ -27,7 +27,8 @@ internal sealed class Eraser(
     RoomJournal journal,
     JournalStore writer,
     NodeCaches caches,
-    EntityEraser entities
+    EntityEraser entities,
+    IReadOnlyList<IUserRows> features
 )
 {
     private const int RowsPerCommit = 200;
@@ -175,15 +176,6 @@ internal sealed class Eraser(
         return true;
     }
 
-    /// <summary>
-    /// Returns the statement that deletes the user's rows of a table. Memberships of direct conversations are kept.
-    /// </summary>
-    private StoreStatement DeleteUserRows(string table)
-    {
-        var exceptDirect = table == RoomSchema.Members ? "AND room NOT LIKE 'direct/%'" : "";
-        return new($"DELETE FROM {_store.Table(table)} WHERE user_name = @user {exceptDirect}", ("user", _user));
-    }
-
     private async Task InEachRoomAsync(Func<string, Task> action, CancellationToken stop)
     {
         var visited = new HashSet<string>(StringComparer.Ordinal);
@@ -260,26 +252,20 @@ internal sealed class Eraser(
         );
     }
 
+    /// <summary>
+    /// Returns the statement that deletes the user's rows of a table. Memberships of direct conversations are kept.
+    /// </summary>
+    private StoreStatement DeleteUserRows(string table)
+    {
+        var exceptDirect = table == RoomSchema.Members ? "AND room NOT LIKE 'direct/%'" : "";
+        return new($"DELETE FROM {_store.Table(table)} WHERE user_name = @user {exceptDirect}", ("user", _user));
+    }
+
     /// <summary>Deletes the user's data that is stored outside the journal.</summary>
     private async Task DeleteOutsideJournalAsync(CancellationToken stop)
     {
         await ErasePresenceAsync().ConfigureAwait(false);
-        await WriteAsync(
-                [
-                    new PresenceStore(_store).Delete(_user),
-                    .. journal.Mentions.Tables.Forget(_user),
-                    .. new UncountedTable(_store).Forget(_user),
-                    journal.Drafts.Forget(_user),
-                    new StuckEventTable(_store).ForgetCauses,
-                    DeleteUserRows(RoomSchema.DisplayNames),
-                    DeleteUserRows(ClaimTable.Name),
-                    DeleteUserRows(PushTables.Devices),
-                    DeleteUserRows(PushTables.Waiting),
-                    .. ReportTables.Forget(_store, _user),
-                ],
-                stop
-            )
-            .ConfigureAwait(false);
+        await WriteAsync([.. features.SelectMany(feature => feature.Forget(_user))], stop).ConfigureAwait(false);
     }
 
     private async Task ErasePresenceAsync()

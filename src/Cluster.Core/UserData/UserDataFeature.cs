@@ -4,10 +4,14 @@ using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
+using ActorCluster.UserData;
 using ActorCluster.Users;
+
+[assembly: Module<UserDataFeature>]
 
 namespace ActorCluster.UserData;
 
@@ -24,18 +28,17 @@ internal sealed class UserDataFeature(
     ChatHost host,
     RoomJournal journal,
     JournalStore writer,
-    IReadOnlyList<RoomKindFeature> kinds,
+    RoomKinds kinds,
     EntityKindsFeature entities
-) : NodeFeature
+) : NodeFeature, IUserRows, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("erasures", 1, store => new ErasureTable(store).Statements),
         new("erased", 1, store => new ErasureTable(store).CompletionStatements),
         new("account-events", 1, AccountEventTable.Statements),
         new("user-spans", 1, UserSpans.Statements),
         new("push", 1, PushTables.Statements),
-        new("reports", 1, ReportTables.Statements),
         new("claims", 1, ClaimTable.Statements),
         new("former-ids", 1, FormerIds.Statements),
     ];
@@ -59,12 +62,15 @@ internal sealed class UserDataFeature(
         TimeSpan.FromSeconds(10)
     );
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public IEnumerable<StoreStatement> Forget(string user) =>
+        new[] { ClaimTable.Name, PushTables.Devices, PushTables.Waiting }.Select(table =>
+            IUserRows.Delete(node.Store, table, user)
+        );
 
     public override void Configure(NodeContext context)
     {
         // A kind of room has a plan only if this node is configured to host it.
-        if (kinds.Any(kind => kind.Plan is not null))
+        if (kinds.IsAnyEnabled)
             node.Capabilities.UnionWith([ErasureCapability, s_spans.Capability]);
         if (kinds.All(kind => kind.Plan is not null))
             node.Capabilities.Add(FullErasureCapability);
@@ -145,7 +151,8 @@ internal sealed class UserDataFeature(
             journal,
             writer.DisposeWith(context.System),
             new NodeCaches(node, context.System),
-            new EntityEraser(entities, erasure.User)
+            new EntityEraser(entities, erasure.User),
+            [.. context.Features.OfType<IUserRows>()]
         );
         if (erasure.IsContentErased)
         {

@@ -115,7 +115,7 @@ public static class ClusterAccounts
                     "AddClusterAccounts would not learn of changed accounts: derive your user manager from "
                         + "ClusterUserManager, and register it with AddUserManager."
                 );
-            CoreFeatures
+            NodeModules
                 .Of(services.GetRequiredService<AkkaConfigurationBuilder>())
                 .Add(services.GetRequiredService<AccountsFeature>());
             return Task.CompletedTask;

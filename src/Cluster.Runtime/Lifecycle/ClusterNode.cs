@@ -49,10 +49,8 @@ internal sealed class ClusterNode
 
     public NodeStages Stages { get; }
 
-    /// <summary>
-    /// The migrations of the application's own tables, which are applied after those of the features.
-    /// </summary>
-    public List<Migration> Migrations { get; } = [];
+    /// <summary>The migrations of all tables, in the order in which they are applied.</summary>
+    public List<Migration> Migrations { get; } = [.. DatabaseCheck.Schema];
 
     /// <summary>
     /// Returns the node of an actor system. If the application runs its own cluster and has no node yet, one is added.

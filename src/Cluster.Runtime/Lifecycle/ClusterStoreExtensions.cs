@@ -76,7 +76,7 @@ public static class ClusterStoreExtensions
 
     /// <summary>
     /// Adds <see cref="IControllers"/> and <see cref="IDrains"/> to the services. <c>AddClusterServices</c> of
-    /// ActorCluster.Core already calls this method.
+    /// ActorCluster.Entities already calls this method.
     /// </summary>
     public static IServiceCollection AddClusterRuntime(this IServiceCollection services)
     {

@@ -51,8 +51,8 @@ internal static class ExistingCluster
         }
 
         var options = new RuntimeOptions { Node = { Name = DefaultName(config) } };
-        // The other keys belong to features of ActorCluster.Core, which validates them.
-        var bindErrors = ClusterOptionsBinder.Bind(options, HostSettings.KeysOf<RuntimeOptions>(section));
+        // The other keys belong to features of the other packages, which validate them.
+        var bindErrors = ClusterOptionsBinder.Bind(options, HostSettings.KeysOf(options, section));
         if (bindErrors.IsEmpty && options.Store.IsEmpty)
             options.Store = JournalDatabase.Find(config);
         options.Downing = new DowningOptions();

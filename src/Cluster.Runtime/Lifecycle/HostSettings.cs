@@ -36,10 +36,10 @@ internal static class HostSettings
         return new ConfigurationBuilder().AddInMemoryCollection([.. others, .. storeKeys]).Build().GetSection(Section);
     }
 
-    /// <summary>Returns the part of a section that an options class has properties for.</summary>
-    public static IConfigurationSection KeysOf<TOptions>(IConfigurationSection section)
+    /// <summary>Returns the part of a section that an options object has settings for.</summary>
+    public static IConfigurationSection KeysOf(object options, IConfigurationSection section)
     {
-        var names = typeof(TOptions).GetProperties().Select(property => property.Name);
+        var names = Setting.AllOf(options).ConvertAll(setting => setting.Name);
         var own = section
             .GetChildren()
             .Where(child =>

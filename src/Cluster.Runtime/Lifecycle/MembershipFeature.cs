@@ -16,8 +16,6 @@ internal abstract class MembershipFeature(NodeState node, KnownStore? known) : N
 
     private readonly DatabaseCheck _databaseCheck = new(node.Store, known);
 
-    public override IReadOnlyList<Migration> Migrations => DatabaseCheck.Schema;
-
     public override IEnumerable<Finding?> Warnings =>
         [
             Finding.Warning(Codes.DatabaseMoved, Node.Origin?.Warning),

@@ -25,8 +25,8 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     /// <summary>Cancelled when the application stops.</summary>
     public required CancellationToken Stopping { get; init; }
 
-    /// <summary>The current warnings of all features.</summary>
-    public required Func<IEnumerable<Finding>> Warnings { get; init; }
+    /// <summary>All features in their order, for a feature that works with all of some type.</summary>
+    public required IReadOnlyList<NodeFeature> Features { get; init; }
 
     /// <summary>Ends this incarnation gracefully, for a reason that a restart may fix.</summary>
     public required Action<string> Restart { get; init; }
@@ -45,6 +45,9 @@ internal sealed class NodeContext(NodeState node, ActorSystem system, IServicePr
     public BackgroundLoops WhileAlive { get; } = new();
 
     public TaskRunner Tasks { get; } = new(node, log);
+
+    /// <summary>Returns the current warnings of all features.</summary>
+    public IEnumerable<Finding> Warnings() => Features.SelectMany(feature => feature.Warnings).OfType<Finding>();
 
     /// <summary>Runs a background task while the node serves.</summary>
     public void Run(BackgroundTask task) => WhileServing.Start(stop => Tasks.RunAsync(task, stop), Log);

@@ -14,12 +14,6 @@ namespace ActorCluster.Lifecycle;
 /// </remarks>
 internal abstract class NodeFeature
 {
-    /// <summary>
-    /// The migrations of the feature's tables. They are applied even if this application does not use the feature,
-    /// because other nodes may.
-    /// </summary>
-    public virtual IReadOnlyList<Migration> Migrations => [];
-
     /// <summary>The current warnings for operators. Null entries are ignored.</summary>
     public virtual IEnumerable<Finding?> Warnings => [];
 

@@ -22,7 +22,7 @@ internal sealed class NodeStages
     private readonly NodeState _node;
     private readonly MembershipFeature _membership;
     private readonly IReadOnlyList<NodeFeature> _features;
-    private readonly IReadOnlyList<Migration> _applicationMigrations;
+    private readonly IReadOnlyList<Migration> _migrations;
     private readonly Lazy<Task> _stoppedServing;
     private readonly Lazy<Task> _stopped;
     private NodeContext? _context;
@@ -32,13 +32,13 @@ internal sealed class NodeStages
         NodeState node,
         MembershipFeature membership,
         IReadOnlyList<NodeFeature> features,
-        IReadOnlyList<Migration> applicationMigrations
+        IReadOnlyList<Migration> migrations
     )
     {
         _node = node;
         _membership = membership;
         _features = features;
-        _applicationMigrations = applicationMigrations;
+        _migrations = migrations;
         _stoppedServing = new(() =>
             Task.WhenAll([
                 .. features.Reverse().Select(f => f.StopServingAsync()),
@@ -48,7 +48,7 @@ internal sealed class NodeStages
         _stopped = new(StopFeaturesAsync);
     }
 
-    public IEnumerable<Finding> Warnings => _features.SelectMany(feature => feature.Warnings).OfType<Finding>();
+    public IEnumerable<Finding> Warnings => _context?.Warnings() ?? [];
 
     private bool IsApplicationStopping => _host?.ApplicationStopping.IsCancellationRequested == true;
 
@@ -67,7 +67,7 @@ internal sealed class NodeStages
         )
         {
             Stopping = _host?.ApplicationStopping ?? CancellationToken.None,
-            Warnings = () => Warnings,
+            Features = _features,
             Restart = Restart,
         };
         if (_node.Store.IsPostgres)
@@ -150,7 +150,7 @@ internal sealed class NodeStages
         await StorePreparation
             .RunAsync(
                 _node.Store,
-                [.. _features.SelectMany(feature => feature.Migrations), .. _applicationMigrations],
+                _migrations,
                 context.ReportDatabaseWait,
                 [.. _features.Select(feature => feature.SchemaStep(context)).OfType<IPreparationStep>()],
                 context.Stopping

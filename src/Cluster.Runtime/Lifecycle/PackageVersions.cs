@@ -15,6 +15,7 @@ internal static class PackageVersions
     private static readonly string[] s_packages =
     [
         "ActorCluster.Runtime",
+        "ActorCluster.Entities",
         "ActorCluster.Core",
         "ActorCluster.Gateway",
         "ActorCluster.Files.S3",
@@ -23,12 +24,12 @@ internal static class PackageVersions
         "ActorCluster.Testing",
     ];
 
-    private static readonly Lazy<string?> s_mismatch = new(() =>
-        DescribeMismatch(s_packages.Select(package => (package, FindVersion(package))))
-    );
+    /// <summary>The packages that this application has, the lowest first.</summary>
+    public static IReadOnlyList<Assembly> Installed { get; } = [.. s_packages.Select(Find).OfType<Assembly>()];
 
     /// <summary>The error message if this application's packages differ in version; otherwise null.</summary>
-    public static string? Mismatch => s_mismatch.Value;
+    public static string? Mismatch { get; } =
+        DescribeMismatch(Installed.Select(package => (package.GetName().Name!, VersionOf(package))));
 
     /// <summary>Rejects the start if this application's packages differ in version.</summary>
     /// <exception cref="ClusterStartException">The versions differ.</exception>
@@ -50,14 +51,16 @@ internal static class PackageVersions
         return $"This application mixes versions of ActorCluster: {list}. Reference the same version of all of them.";
     }
 
-    /// <summary>Returns a package's version without build metadata; null if the application does not have it.</summary>
-    private static string? FindVersion(string package)
+    /// <summary>Returns a package's version without build metadata.</summary>
+    private static string? VersionOf(Assembly package) =>
+        package.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+')[0];
+
+    private static Assembly? Find(string package)
     {
         try
         {
             // The assembly may not be loaded yet, because its first use can come long after the start.
-            var version = Assembly.Load(package).GetCustomAttribute<AssemblyInformationalVersionAttribute>();
-            return version?.InformationalVersion.Split('+')[0];
+            return Assembly.Load(package);
         }
         catch (FileNotFoundException)
         {

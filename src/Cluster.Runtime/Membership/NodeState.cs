@@ -22,6 +22,9 @@ internal sealed class NodeState : INodeView
     /// </summary>
     public const string Participant = "actorcluster:node";
 
+    /// <summary>The entry that marks a node without the package ActorCluster.Core, which is no participant.</summary>
+    public const string WithoutCore = "actorcluster:without-core";
+
     private volatile MembershipAgent? _membership;
     private volatile NodeEnd? _end;
     private volatile string? _waitsFor;
@@ -172,11 +175,14 @@ internal sealed class NodeState : INodeView
     private IEnumerable<Incarnation> Participants => Snapshot.Incarnations.Where(IsParticipant);
 
     /// <summary>Whether a row is that of a node that can read the messages of rooms and presence.</summary>
-    public bool IsParticipant(Incarnation incarnation) => OwnsCluster || incarnation.Has(Participant);
+    public bool IsParticipant(Incarnation incarnation) =>
+        (OwnsCluster || incarnation.Has(Participant)) && !incarnation.Has(WithoutCore);
 
     /// <inheritdoc cref="IsParticipant(Incarnation)" />
     public bool IsParticipant(Member member) =>
-        OwnsCluster || Participants.Any(incarnation => incarnation.Is(member.UniqueAddress));
+        Snapshot.Incarnations.FirstOrDefault(row => row.Is(member.UniqueAddress)) is { } known
+            ? IsParticipant(known)
+            : OwnsCluster;
 
     /// <summary>The name of a member that is too old to run beside this node; null for none.</summary>
     public string? TooOldMember =>

@@ -1,6 +1,7 @@
 using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;

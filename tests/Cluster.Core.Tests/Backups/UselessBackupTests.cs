@@ -1,4 +1,5 @@
 using ActorCluster.Backups;
+using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Hosting;
 using ActorCluster.Reports;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;

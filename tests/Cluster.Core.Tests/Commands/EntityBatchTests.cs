@@ -32,11 +32,9 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public EntityBatchTests(ITestOutputHelper output)
         : base(SetupOf(), "test", output)
     {
-        _host = new ChatHost(
-            this,
-            new CallLimits { AskTimeout = TimeSpan.FromMinutes(1) },
-            new RoomJournal(_store.Address)
-        );
+        var journal = new RoomJournal(_store.Address);
+        var limits = new CallLimits { AskTimeout = TimeSpan.FromMinutes(1) };
+        _host = new ChatHost(this, new(this, limits, journal.Entities, TimeProvider.System, null), journal);
         _other = CreateTestProbe(_far);
     }
 
@@ -48,6 +46,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public async Task Calls_wait_for_their_shard_and_go_to_its_node_together_in_order()
     {
         _host.Start(Sys, TestActor, null);
+        _host.Entities.Start(Sys);
         var rooms = Enumerable
             .Range(0, 100_000)
             .Select(i => $"room{i}")
@@ -72,6 +71,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public async Task A_call_that_its_node_does_not_answer_is_led_by_the_region_again()
     {
         _host.Start(Sys, TestActor, null);
+        _host.Entities.Start(Sys);
         var reply = SayAsync("raku");
         await ExpectMsgAsync<LocateEntity>(Soon);
         await FromOtherAsync(new EntityLocated("raku"));
@@ -95,6 +95,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public async Task After_a_move_no_call_overtakes_those_that_the_former_node_still_forwards()
     {
         _host.Start(Sys, TestActor, null);
+        _host.Entities.Start(Sys);
         var first = SayAsync("raku");
         await FromOtherAsync(new EntityLocated("raku"));
         var call = (RoomCall)(await ToOtherAsync()).Items[0];
@@ -115,6 +116,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     {
         var region = CreateTestProbe();
         _host.Start(Sys, region, null);
+        _host.Entities.Start(Sys);
         Sys.Stop(region);
         var call = new RoomCall("raku", 9, new SayCommand("ann", "hi"), default, 0);
         await AwaitAssertAsync(
@@ -138,6 +140,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public async Task A_subscriber_is_told_to_ask_again_when(string what)
     {
         _host.Start(Sys, TestActor, null);
+        _host.Entities.Start(Sys);
         var listener = new Listener();
         _host.Subscribe("raku", listener);
         await FromOtherAsync(new EntityBatch(1, [new EntitySubscribed("raku", 4, 1)]));
@@ -159,6 +162,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
     public async Task A_node_confirms_its_last_mail_when_nothing_follows()
     {
         _host.Start(Sys, TestActor, null);
+        _host.Entities.Start(Sys);
         await FromOtherAsync(new EntityBatch(0, [new EntitySubscribe("raku")]));
         await ExpectMsgAsync<EntitySubscribe>(Soon);
         Assert.Equal(1, (await _other.ExpectMsgAsync<EntityBatch>(Soon)).Number);
@@ -209,7 +213,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
 
     protected override void AfterAll()
     {
-        _host.DisposeAsync().AsTask().Wait(TimeSpan.FromSeconds(5));
+        _host.Entities.DisposeAsync().AsTask().Wait(TimeSpan.FromSeconds(5));
         Shutdown(_far);
         base.AfterAll();
         _store.Dispose();
@@ -230,7 +234,7 @@ public sealed class EntityBatchTests : TestKit, INodeView
         );
 
     private Task<IActorRef> HostAsync() =>
-        _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{PresenceRegion.InboxName}")
+        _far.ActorSelection($"{Akka.Cluster.Cluster.Get(Sys).SelfAddress}/user/{EntityHost.InboxName}")
             .ResolveOne(Soon);
 
     private async Task FromOtherAsync(object message) => (await HostAsync()).Tell(message, _other);

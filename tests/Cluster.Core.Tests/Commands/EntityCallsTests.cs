@@ -29,9 +29,10 @@ public sealed class EntityCallsTests : TestKit
         )
     {
         _journal = new RoomJournal(_store.Address);
+        var limits = new CallLimits { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 };
         _host = new ChatHost(
             new Served(),
-            new CallLimits { AskTimeout = TimeSpan.FromSeconds(2), CallsPerEntityMax = 3 },
+            new(new Served(), limits, _journal.Entities, TimeProvider.System, null),
             _journal
         );
     }
@@ -40,6 +41,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_call_that_is_lost_is_sent_again_under_the_same_number_and_id()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var reply = SayAsync();
         var lost = await ExpectMsgAsync<RoomCall>();
         Assert.Equal(lost, await ExpectMsgAsync<RoomCall>());
@@ -52,6 +54,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_call_is_not_reported_as_undone_while_an_earlier_copy_may_take_effect()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var reply = SayAsync();
         var first = await ExpectMsgAsync<RoomCall>();
         Answer(Failed(await ExpectMsgAsync<RoomCall>(), CallFailure.Busy));
@@ -63,6 +66,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_room_that_moves_is_asked_again_at_once()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var reply = SayAsync();
         var call = await ExpectMsgAsync<RoomCall>();
         Answer(Failed(call, CallFailure.Unavailable));
@@ -81,6 +85,7 @@ public sealed class EntityCallsTests : TestKit
     internal async Task A_call_ends_in_what_it_met_with(CallFailure? answer, CallFailure told)
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var reply = SayAsync();
         while (!reply.IsCompleted)
             if (await ReceiveOneAsync(TimeSpan.FromMilliseconds(100)) is RoomCall call && answer is { } kind)
@@ -92,6 +97,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_command_that_came_before_its_predecessor_waits_for_it()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var (first, second) = (
             _host.ExecuteAsync("raku", new SayCommand("ann", "1"), Id with { Sequence = 1 }, 0),
             SayAsync(after: 1)
@@ -110,6 +116,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task Too_many_calls_to_a_room_are_refused_at_once()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         for (var i = 0; i < 3; i++)
             _ = SayAsync();
         Assert.Equal(CallFailure.Busy, (await Assert.ThrowsAsync<CallFailedException>(() => SayAsync())).Kind);
@@ -120,6 +127,7 @@ public sealed class EntityCallsTests : TestKit
     {
         var reply = SayAsync();
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var call = await ExpectMsgAsync<RoomCall>();
         Answer(new CallReply(call.Number, new RoomReply(RoomRefusal.None, 5, 1)));
         Assert.Equal(5, (await reply).Seq);
@@ -129,6 +137,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task What_the_program_does_not_host_is_told()
     {
         _host.Start(Sys, null, null);
+        _host.Entities.Start(Sys);
         var refused = await Assert.ThrowsAsync<ChatRoomException>(() =>
             new ChatRoomClient(_host).JoinAsync("raku", "ann")
         );
@@ -141,6 +150,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_program_says_a_thing_once_by_its_key()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var (client, key) = (new ChatRoomClient(_host), Guid.NewGuid());
         _ = client.SayAsync("raku", "ann", "hi", key);
         _ = client.SayAsync("raku", "ann", "hi", key);
@@ -159,10 +169,11 @@ public sealed class EntityCallsTests : TestKit
     public async Task A_call_that_waits_behind_other_writers_names_the_lock_that_they_met()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         var reply = SayAsync();
         await ExpectMsgAsync<RoomCall>();
 
-        _journal.Health.RecordError(new SqliteException("database is locked", 5));
+        _journal.Entities.Health.RecordError(new SqliteException("database is locked", 5));
 
         Assert.Contains(
             "write lock",
@@ -180,6 +191,7 @@ public sealed class EntityCallsTests : TestKit
     public async Task Who_cancels_stops_waiting()
     {
         _host.Start(Sys, Region(), null);
+        _host.Entities.Start(Sys);
         using var cancel = new CancellationTokenSource();
         var reply = new ChatRoomClient(_host).SayAsync("raku", "ann", "hi", cancel: cancel.Token);
         await ExpectMsgAsync<RoomCall>();
@@ -189,7 +201,7 @@ public sealed class EntityCallsTests : TestKit
 
     protected override void AfterAll()
     {
-        _host.DisposeAsync().AsTask().Wait(TimeSpan.FromSeconds(5));
+        _host.Entities.DisposeAsync().AsTask().Wait(TimeSpan.FromSeconds(5));
         base.AfterAll();
         _store.Dispose();
     }
@@ -201,7 +213,7 @@ public sealed class EntityCallsTests : TestKit
         _host.ExecuteAsync("raku", new SayCommand("ann", "hi"), Id, after);
 
     private void Answer(CallReply answer) =>
-        Sys.ActorSelection("/user/" + PresenceRegion.InboxName).Tell(new CallReplies([answer]), TestActor);
+        Sys.ActorSelection("/user/" + EntityHost.InboxName).Tell(new CallReplies([answer]), TestActor);
 
     private IActorRef Region() => Sys.ActorOf(Props.Create<OneByOne>(TestActor));
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Threading.Channels;
 using ActorCluster.ChatRooms;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;

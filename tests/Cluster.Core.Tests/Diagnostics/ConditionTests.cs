@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
 using ActorCluster.Diagnostics;
 using ActorCluster.Events;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Notifications;
 using ActorCluster.Tests.Admin;

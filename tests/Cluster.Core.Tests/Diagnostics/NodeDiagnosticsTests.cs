@@ -1,5 +1,6 @@
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
+using ActorCluster.Diagnostics;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;

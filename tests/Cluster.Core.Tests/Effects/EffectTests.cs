@@ -170,13 +170,7 @@ public abstract class EffectTests(ITestOutputHelper output, PostgresServer? serv
         await Node.Rooms.JoinAsync("lobby", "eve");
         await SendAsync("b", new("first"));
         var kinds = Node.Get<EntityKindsFeature>();
-        var handover = new EffectHandover(
-            kinds,
-            Node.Get<IChatHost>(),
-            null,
-            Node.Get<JobsFeature>().Intake,
-            TimeSpan.Zero
-        );
+        var handover = new EffectHandover(kinds, Node.Get<RoomEffectsFeature>(), Node.Get<JobsFeature>().Intake);
 
         await Assert.ThrowsAsync<CallFailedException>(() => RepeatAsync(Effect.Send("agent", "b", new Say("again"))));
         await Assert.ThrowsAsync<CallFailedException>(() => RepeatAsync(Effect.Post("lobby", "again")));

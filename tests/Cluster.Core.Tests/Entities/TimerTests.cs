@@ -174,7 +174,7 @@ public sealed class TimerTests(ITestOutputHelper output)
         EntityKindFeature? feature = null;
         await using var net = new TestNet(output)
         {
-            With = akka => feature = CoreFeatures.Of(akka.WithEntities("clock", rules)).Get<EntityKindFeature>(),
+            With = akka => feature = NodeModules.Of(akka.WithEntities("clock", rules)).Get<EntityKindFeature>(),
         };
         var node = (await net.StartInOrderAsync("ann"))[0];
         var clocks = node.Get<IEntities<int, Tick, Tick>>();

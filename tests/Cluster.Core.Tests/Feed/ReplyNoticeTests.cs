@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 

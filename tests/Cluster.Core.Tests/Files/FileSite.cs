@@ -2,6 +2,7 @@ using ActorCluster.Backups;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Files;
+using ActorCluster.Hosting;
 using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorCluster.Admin;
 using ActorCluster.Common;
 using ActorCluster.Hooks;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorCluster.Events;
+using ActorCluster.Hosting;
 using ActorCluster.Notifications;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Storage;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using ActorCluster.Hosting;
 using ActorCluster.Notifications;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;

@@ -1,4 +1,5 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Hosting;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Storage;

@@ -162,7 +162,7 @@ public sealed class RoomActorTests : TestKit
     {
         var room = Start();
         await AskAsync(room, 1, new JoinCommand("ann"));
-        _journal.IsUnavailable = () => true;
+        _journal.Entities.IsUnavailable = () => true;
         _store.Execute("CREATE TRIGGER full BEFORE INSERT ON ac_journal BEGIN SELECT RAISE(ABORT, 'disk full'); END"); // A write would end it.
         Assert.Equal(
             CallFailure.StoreUnavailable,
@@ -170,7 +170,7 @@ public sealed class RoomActorTests : TestKit
         );
 
         _store.Execute("DROP TRIGGER full");
-        _journal.IsUnavailable = () => false;
+        _journal.Entities.IsUnavailable = () => false;
         Assert.Equal(2, (await AskAsync(room, 2, new SayCommand("ann", "hi"))).Reply?.Seq);
     }
 

@@ -29,7 +29,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
     private RoomNode(StoreAddress store, CallLimits settings, string? config)
     {
         (_journal, _presence) = (new RoomJournal(store), new PresenceStore(store));
-        Host = new ChatHost(this, settings, _journal);
+        Host = new ChatHost(this, new(this, settings, _journal.Entities, TimeProvider.System, null), _journal);
         var behind = ConfigurationFactory.ParseString(
             """
             akka {
@@ -147,6 +147,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
             TimeProvider.System
         );
         node.Host.Start(node.System, node.Rooms, presence);
+        node.Host.Entities.Start(node.System);
         return node;
     }
 
@@ -159,7 +160,7 @@ internal sealed class RoomNode : INodeView, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Host.DisposeAsync();
+        await Host.Entities.DisposeAsync();
         await CoordinatedShutdown.Get(System).Run(CoordinatedShutdown.ActorSystemTerminateReason.Instance);
         _journal.Dispose();
     }

@@ -47,7 +47,7 @@ public sealed class IndexUpgradeTests(ITestOutputHelper output)
     {
         await using var net = new TestNet(output)
         {
-            With = akka => CoreFeatures.Of(akka).Get<SearchFeature>().Search.Sizes = new() { BacklogMax = 3 },
+            With = akka => NodeModules.Of(akka).Get<SearchFeature>().Search.Sizes = new() { BacklogMax = 3 },
         };
         var node = net.Start("ann");
         await node.ServesWithAsync();

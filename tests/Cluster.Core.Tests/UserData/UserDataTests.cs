@@ -175,7 +175,7 @@ public sealed class UserDataTests(ITestOutputHelper output)
         new(output)
         {
             With = akka =>
-                CoreFeatures.Of(akka.WithConferences()).Get<SearchFeature>().Search.Sizes = new()
+                NodeModules.Of(akka.WithConferences()).Get<SearchFeature>().Search.Sizes = new()
                 {
                     Small = 4,
                     RebuildAfter = TimeSpan.FromHours(1),

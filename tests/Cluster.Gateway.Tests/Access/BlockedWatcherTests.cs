@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
+using ActorCluster.Hosting;
 
 namespace ActorCluster.Gateway.Tests;
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Client;
+using ActorCluster.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.Configuration;

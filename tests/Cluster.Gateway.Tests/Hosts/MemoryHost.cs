@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
+using ActorCluster.Diagnostics;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorCluster.Client;
+using ActorCluster.Hosting;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Gateway.Tests;

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Reflection;
 using ActorCluster.Controller;
 using ActorCluster.Hosting;
+using ActorCluster.Modules;
 using ActorCluster.Sample.SignIn;
 
 namespace ActorCluster.MultiNode.Tests.Reference;
@@ -29,6 +30,17 @@ internal static class SettingsPage
                 + "`NAME` stands for a name that you choose."
         );
         AddSection(page, "Cluster", new ClusterOptions());
+        foreach (
+            var (name, type) in ModuleList
+                .Installed.All.SelectMany(module => module.Sections)
+                .OrderBy(section => section.Name)
+        )
+        {
+            var entry = type.GenericTypeArguments.LastOrDefault(type);
+            var path = entry == type ? $"Cluster:{name}" : $"Cluster:{name}:NAME";
+            AddSection(page, path, Activator.CreateInstance(entry)!, CodeDocs.Summary(entry));
+        }
+
         AddSection(page, "Cluster:Controllers:NAME", new ControllerOptions());
         AddSection(page, "SignIn", new SignInOptions(), "Only the [sample server](../sample.md) reads these settings.");
         return page;

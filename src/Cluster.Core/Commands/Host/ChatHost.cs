@@ -17,25 +17,20 @@ namespace ActorCluster.Commands;
 /// Gives requests and transports access to chat rooms, conferences and presence, which share one
 /// <see cref="EntityHost"/>.
 /// </summary>
-internal sealed class ChatHost : IChatHost, IAsyncDisposable
+internal sealed class ChatHost : IChatHost
 {
     private readonly INodeView _node;
     private readonly RoomStore _store;
     private readonly EntityCalls _calls;
     private readonly ReadMarkWriter _readPositions;
 
-    public ChatHost(
-        INodeView node,
-        CallLimits settings,
-        RoomJournal journal,
-        TimeProvider? clock = null,
-        Meters? meters = null
-    )
+    public ChatHost(INodeView node, EntityHost entities, RoomJournal journal)
     {
         _node = node;
-        Entities = new EntityHost(node, settings, journal, clock ?? TimeProvider.System, meters);
+        Entities = entities;
         _calls = Entities.Calls;
         Presence = new PresenceHost(Entities);
+        Entities.OtherReceiver = Presence.TryReceive;
         _store = new RoomStore(node, journal, Presence.NotifyRoomsChanged);
         _readPositions = new ReadMarkWriter(_store.WriteAsync, TimeProvider.System);
         _readPositions.Committed += Presence.AnnounceRead;
@@ -96,7 +91,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
 
     public InboxOptions Inbox { get; init; } = new();
 
-    public IAnswerJobs? AnswerJobs { get; init; }
+    public IAnswerJobs? AnswerJobs { get; set; }
 
     public List<object> Extensions { get; } = [];
 
@@ -128,10 +123,6 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
         Presence.Region.Connect(presence);
         Presence.Start(system);
         _store.System = system;
-        Entities.Start(
-            system,
-            system.ActorOf(Props.Create(() => new InboxActor(Entities.Inbox, Presence)), PresenceRegion.InboxName)
-        );
     }
 
     public bool TryAdmit() => _calls.TryAdmit();
@@ -179,11 +170,7 @@ internal sealed class ChatHost : IChatHost, IAsyncDisposable
     /// <summary>Raises <see cref="UserErased"/>.</summary>
     public void RaiseUserErased(string user) => UserErased?.Invoke(user);
 
-    public ValueTask DisposeAsync()
-    {
-        _store.System = null;
-        return Entities.DisposeAsync();
-    }
+    public void Stop() => _store.System = null;
 
     private Task<MembershipStatus> AskAsync(string room, string user, StatePart? part) =>
         _calls.AskAsync<MembershipStatus>(

@@ -1,126 +1,59 @@
-using System.Collections.Immutable;
-using ActorCluster.Background;
-using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
+using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Presence;
-using ActorCluster.Settings;
-using ActorCluster.Sharding;
+using ActorCluster.Rooms;
+using ActorCluster.Search;
 using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<ChatHostFeature>]
 
 namespace ActorCluster.Commands;
 
-/// <summary>
-/// Connects this node's callers and transports to the shard regions. It is added after the features that start those
-/// regions.
-/// </summary>
+/// <summary>Provides the node's <see cref="ChatHost"/>, and the services through which applications call it.</summary>
 internal sealed class ChatHostFeature(
     NodeState node,
-    ChatHost host,
-    ChatFeature chat,
-    PresenceFeature presence,
-    ConferencesFeature conferences
-) : NodeFeature
+    ClusterOptions options,
+    EntityHost entities,
+    RoomJournal journal,
+    RoomKinds kinds
+) : NodeFeature, IModule
 {
-    private static readonly TimeSpan s_flushTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan s_draftSweepInterval = TimeSpan.FromSeconds(30);
+    [Shared]
+    public ChatHost Host { get; } = new(node, entities, journal) { Inbox = options.Inbox };
 
-    private ImmutableArray<IClientTransport> _transports = [];
+    [Shared]
+    public RoomServices Rooms => new(entities.Limits, Host, Host.ActorSetup, kinds);
 
-    public ChatHost Host { get; } = host;
+    [Shared]
+    public IPresenceHost Presence => Host.Presence;
 
-    private (RegionFeature Feature, EntityRegion Region)[] Regions =>
-        [(chat, Host.Rooms), (presence, Host.Presence.Region), (conferences, Host.Conferences)];
+    [Shared]
+    public MessageSearch Search => Host.Search;
 
-    public override void Configure(NodeContext context)
-    {
-        _transports = [.. context.Services.GetServices<IClientTransport>()];
-        // A feature has a plan if it is enabled, so this applies if any of chat, presence and conferences is.
-        if (
-            !node.OwnsCluster
-            && (chat.Plan ?? presence.Plan ?? conferences.Plan) is not null
-            && context.Services.GetService<IChatHost>() is null
-        )
-            context.Log.SettingWarning(
-                "IChatRooms, IPresence and IConferences cannot be injected on this node. "
-                    + "Call services.AddClusterServices()."
-            );
-        Host.Presence.OtherNodes = OtherNodes;
-        Host.Presence.BatchRecipients = BatchRecipients;
-        foreach (var (feature, region) in Regions)
-        {
-            region.NoHostsWarning = () => feature.NoHostsWarning;
-            feature.RegionRestarted += () => region.Connect(feature.Region);
-        }
-    }
-
-    public override void Joining(NodeContext context, MembershipAgent membership)
-    {
-        ClientSessions.StartActors(context.System, node, _transports);
-        membership.StoreLostCommits += Host.Entities.ReportLostCommits;
-    }
-
-    public override Task StartRegionsAsync(NodeContext context)
-    {
-        Host.Start(context.System, chat.Region, presence.Region, conferences.Region);
-        return Task.CompletedTask;
-    }
-
-    public override void Serve(NodeContext context, MembershipAgent membership)
-    {
-        if (chat.Plan is not { } plan)
-            return;
-        // The second argument tells operators the consequence if the task fails.
-        context.Run(
-            new(TaskNames.StreamedMessages, "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
-                WakeRoomsWithDraftsAsync()
+    public static void AddServices(IServiceCollection services) =>
+        services
+            .AddSingleton<IChatHost>(provider => provider.GetRequiredService<ChatHostFeature>().Host)
+            .AddSingleton(provider => provider.GetRequiredService<ChatHostFeature>().Host)
+            .AddSingleton<IRoomHost>(provider => provider.GetRequiredService<ChatHostFeature>().Host)
+            .AddSingleton(provider =>
+                ActivatorUtilities.CreateInstance<MessageFilters>(
+                    provider,
+                    provider.GetRequiredService<ClusterOptions>().Limits.FilterTimeout
+                )
             )
-            {
-                ShouldRunHere = () => TaskPlacement.TakesItsShare(node, [plan.Role]),
-                IsPaused = () => Host.ActorSetup.Journal.IsUnavailable(),
-                Clock = node.Clock,
-            }
-        );
-    }
-
-    public override async Task StopServingAsync()
-    {
-        await Task.WhenAll(_transports.Select(transport => transport.StopAsync(node.End?.Reason ?? "this node stops")))
-            .ConfigureAwait(false);
-
-        // A disconnected client does not resend its last read positions ("read marks"), so store them. The wait is
-        // limited, because the node must be able to stop while the database hangs.
-        await Host.FlushReadMarksAsync()
-            .WaitAsync(s_flushTimeout)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    public override Task StoppedAsync() => Host.DisposeAsync().AsTask();
-
-    /// <summary>Starts the actors of the rooms that have unfinished streamed messages (drafts).</summary>
-    /// <remarks>
-    /// A running room marks a message as interrupted when its writer is gone. If the room's node and the writer's node
-    /// have both crashed, the room's actor is not running, and possibly no call arrives that would start it. The
-    /// message would then stay open.
-    /// </remarks>
-    private async Task<NextStep> WakeRoomsWithDraftsAsync()
-    {
-        // No message has the sequence number 0, so the request only starts the room's actor.
-        foreach (var room in await Host.ActorSetup.Journal.Drafts.RoomsAsync().ConfigureAwait(false))
-            Host.AskForDraft(room, of: 0);
-        return NextStep.AfterPeriod;
-    }
-
-    private List<string> BatchRecipients() =>
-        [.. node.NoticeRecipients.Where(member => member.Name != node.Name).Select(member => member.Address)];
-
-    /// <summary>Returns the addresses of the other members that may have client connections.</summary>
-    private List<string> OtherNodes() =>
-        [
-            .. node
-                .NoticeRecipients.Where(member => member.Name != node.Name && member.Mode != NodeMode.BackEnd)
-                .Select(member => member.Address),
-        ];
+            .AddSingleton(provider =>
+                ActivatorUtilities.CreateInstance<UserLookup>(
+                    provider,
+                    provider.GetRequiredService<ClusterOptions>().Limits.DirectoryTimeout
+                )
+            )
+            .AddSingleton<IChatRooms, ChatRoomClient>()
+            .AddSingleton<IConferences, ConferenceClient>()
+            .AddSingleton<IPresence, PresenceClient>();
 }

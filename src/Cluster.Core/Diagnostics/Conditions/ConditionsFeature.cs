@@ -2,12 +2,16 @@ using System.Diagnostics;
 using ActorCluster.Background;
 using ActorCluster.Backups;
 using ActorCluster.Diagnosis;
+using ActorCluster.Diagnostics;
 using ActorCluster.Jobs;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+
+[assembly: Module<ConditionsFeature>]
 
 namespace ActorCluster.Diagnostics;
 
@@ -15,22 +19,20 @@ namespace ActorCluster.Diagnostics;
 /// On one node, opens and closes a <see cref="Condition"/> for each problem that the members find. That node also makes
 /// the checks that concern the whole cluster.
 /// </summary>
-internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) : NodeFeature
+internal sealed class ConditionsFeature(NodeState node) : NodeFeature, IModule
 {
     /// <summary>The capability of nodes that can open and close conditions.</summary>
     private const string Capability = "actorcluster:conditions";
 
-    public static readonly IReadOnlyList<Migration> Tables = [new("conditions", 1, ConditionTable.Statements)];
+    public static IReadOnlyList<Migration> Tables { get; } = [new("conditions", 1, ConditionTable.Statements)];
 
     /// <summary>The quiet time, in rounds of the diagnostics.</summary>
     private const int QuietRounds = 6;
 
-    private readonly BackupWatch _backups = new(node.Store, backups);
+    private IClusterCheck[] _checks = [];
     private volatile Finding[] _warnings = [];
     private long _watchingSince;
     private long _watchedAt;
-
-    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override IEnumerable<Finding?> Warnings => RunsHere() ? _warnings : [];
 
@@ -43,7 +45,7 @@ internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) :
     public override void Configure(NodeContext context)
     {
         node.Capabilities.Add(Capability);
-        _backups.ExpectsFirst = context.Services.GetService<IHostEnvironment>()?.IsDevelopment() != true;
+        _checks = [.. context.Features.OfType<IClusterCheck>()];
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
@@ -72,13 +74,20 @@ internal sealed class ConditionsFeature(NodeState node, BackupOptions backups) :
         return NextStep.After(Interval);
     }
 
-    private async Task<Finding[]> CheckClusterAsync(StoreSession db) =>
+    private async Task<Finding[]> CheckClusterAsync(StoreSession db)
+    {
+        List<Finding> found = [];
+
+        // The grace ends in time to keep open a condition that this node has taken over.
+        foreach (var check in _checks)
+            found.AddRange(await check.CheckAsync(db, grace: 2 * Interval).ConfigureAwait(false));
+        return
         [
-            // The grace ends in time to keep open a condition that this node has taken over.
-            .. await _backups.CheckAsync(db, grace: 2 * Interval).ConfigureAwait(false),
+            .. found,
             .. await new FailedJobs(node.Store, db).WarningsAsync().ConfigureAwait(false),
             .. await new FailedJobs(node.Store, db).FailingWarningsAsync().ConfigureAwait(false),
         ];
+    }
 
     private async Task<List<(Condition? Known, Condition? Next)>> ReadChangesAsync(StoreSession db)
     {

@@ -8,7 +8,7 @@ namespace ActorCluster.Entities;
 /// Gives entities direct access to the journal, outside Akka.Persistence, to check that their memory is still valid.
 /// Thread-safe.
 /// </summary>
-internal class EntityJournal
+internal sealed class EntityJournal
 {
     private readonly QueryBatcher<long> _highest;
     private int _rollbackCount;

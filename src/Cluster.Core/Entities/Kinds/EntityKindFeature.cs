@@ -71,8 +71,6 @@ internal sealed partial class EntityKindFeature : RegionFeature
     /// </summary>
     public string? OwnRole { get; }
 
-    public override IReadOnlyList<WireType> WireTypes => [];
-
     public override IEnumerable<Finding?> Warnings =>
         [
             .. base.Warnings,

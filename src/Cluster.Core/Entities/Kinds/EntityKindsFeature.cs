@@ -1,25 +1,21 @@
 using ActorCluster.Background;
+using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
+using Microsoft.Extensions.DependencyInjection;
+
+[assembly: Module<EntityKindsFeature>]
 
 namespace ActorCluster.Entities;
 
 /// <summary>The tables and services that all of the application's kinds of entity share on a node.</summary>
-/// <param name="node">The node's state.</param>
-/// <param name="host">The node's services for entities.</param>
-/// <param name="journal">The journal's database and writer.</param>
-/// <param name="regions">The node's regions, to which the kinds are added.</param>
-internal sealed class EntityKindsFeature(
-    NodeState node,
-    EntityHost host,
-    JournalStore journal,
-    List<RegionFeature> regions
-) : NodeFeature
+internal sealed class EntityKindsFeature(NodeState node, EntityHost host, JournalStore journal) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables =
+    public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("entities", 1, TimerTable.Statements),
         new("entities", 2, EffectTable.Statements),
@@ -49,11 +45,11 @@ internal sealed class EntityKindsFeature(
 
     public IEnumerable<EntityKind> Kinds => _kinds.Values.Select(feature => feature.Kind);
 
-    public override IReadOnlyList<Migration> Migrations => Tables;
+    public static void AddServices(IServiceCollection services) =>
+        services.AddSingleton(typeof(IEntities<,,>), typeof(EntityClient<,,>));
 
     public void Add(EntityKindFeature kind)
     {
-        regions.Add(kind);
         _kinds.Add(kind.Kind.Name, kind);
         node.Capabilities.Add(HasKindsCapability);
         if (kind.Kind.HasOwners)

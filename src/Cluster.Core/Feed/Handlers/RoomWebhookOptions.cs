@@ -5,8 +5,7 @@ using ActorCluster.Notifications;
 namespace ActorCluster.Feed;
 
 /// <summary>
-/// Configures a webhook that receives the events of all rooms and conferences. It is bound from
-/// <c>Cluster:Webhooks:NAME</c>, and must be the same on every node.
+/// Configures a webhook that receives the events of all rooms and conferences. It must be the same on every node.
 /// </summary>
 public sealed class RoomWebhookOptions
 {

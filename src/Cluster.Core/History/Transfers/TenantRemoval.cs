@@ -29,7 +29,7 @@ internal static class TenantRemoval
         await DeleteAsync(RoomSchema.Members, "room").ConfigureAwait(false);
         foreach (var id in await tenant.RoomsAsync(cancel).ConfigureAwait(false))
         {
-            var head = await site.Journal.HighestOfAsync(id).ConfigureAwait(false);
+            var head = await site.Journal.Entities.HighestOfAsync(id).ConfigureAwait(false);
             await tenant.DeleteEventsAsync(site.Writer, id, head + 1, cancel).ConfigureAwait(false);
         }
 

@@ -17,6 +17,12 @@ internal static class FeedCursorTable
     /// </remarks>
     public static readonly TimeSpan AbandonedAfter = TimeSpan.FromDays(7);
 
+    public static string Statement(StoreAddress store) =>
+        $"""
+            CREATE TABLE IF NOT EXISTS {store.Table(Name)}(
+                name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)
+            """;
+
     /// <summary>Returns the SQL condition that a row of this table is not abandoned.</summary>
     public static string IsInUse(StoreAddress store) =>
         $"seen_at > {store.Sql.NowMs} - {(long)AbandonedAfter.TotalMilliseconds}";

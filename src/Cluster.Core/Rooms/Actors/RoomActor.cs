@@ -200,7 +200,7 @@ internal abstract class RoomActor : EntityActor
         call.Claim is { } claim && stored.Event is SaidEvent
             ? stored with
             {
-                ExtraStatements = [_journal.Effects.Settle(claim, new()), .. stored.ExtraStatements],
+                ExtraStatements = [_journal.Entities.Effects.Settle(claim, new()), .. stored.ExtraStatements],
             }
             : stored;
 

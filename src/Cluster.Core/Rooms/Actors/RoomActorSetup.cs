@@ -10,7 +10,7 @@ internal sealed record RoomActorSetup(RoomJournal Journal)
     /// The dependencies that rooms share with all other entities. The default sends no batches, and replies to each
     /// caller directly.
     /// </summary>
-    public EntitySetup Entities { get; init; } = new(Journal, new BatchSender(), TimeProvider.System);
+    public EntitySetup Entities { get; init; } = new(Journal.Entities, new BatchSender(), TimeProvider.System);
 
     /// <summary>Called with each user whose list of rooms has changed other than by their own command.</summary>
     public Action<string> NotifyRoomsChanged { get; init; } = static _ => { };

@@ -7,7 +7,7 @@ namespace ActorCluster.Rooms;
 /// The codecs of all commands, events and room states, whether or not this node hosts their kind of room.
 /// </summary>
 /// <remarks>
-/// A codec writes only the fields of its own type; <see cref="RoomWire"/> and <see cref="LinkWire"/> add the common
+/// A codec writes only the fields of its own type; <see cref="RoomWire"/> and <see cref="RoomLinkContents"/> add the common
 /// ones. All commands share one Protocol Buffers message, and so do all events, so a codec may use general fields such
 /// as <c>TargetSeq</c> (a number) and <c>Off</c> (a flag) for its own values. Command numbers and manifests never
 /// change.

@@ -34,7 +34,7 @@ internal static class RoomWire
             (manifest, bytes) => new EventRow(manifest, bytes).Decode()
         ),
         WireType.Of<RoomSnapshot, Wire.RoomSnapshot>(Snapshot, Wire.RoomSnapshot.Parser, ToWire, From),
-        .. LinkWire.Types,
+        .. RoomLinkContents.Types,
     ];
 
     private static readonly FrozenDictionary<Type, WireType> s_byType = Types.ToFrozenDictionary(type => type.Type);

@@ -9,7 +9,7 @@ namespace ActorCluster.Rooms;
 /// <summary>
 /// Reads room events directly from the journal's table, and gives access to the rooms' other tables. Thread-safe.
 /// </summary>
-internal sealed class RoomJournal : EntityJournal, IDisposable
+internal sealed class RoomJournal : IDisposable
 {
     /// <summary>
     /// The prefix of the persistence ids of rooms that nodes use for warm-ups and probes. No user can name such a room.
@@ -32,15 +32,17 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <param name="clock">The clock for the age; the system's by default.</param>
     /// <param name="replyNotices">See <see cref="ChatRooms.InboxOptions.ReplyNotices"/>.</param>
     /// <param name="blocksHide">See <see cref="ChatRooms.InboxOptions.BlocksHide"/>.</param>
+    /// <param name="entities">The node's access to the journal; null without a node.</param>
     public RoomJournal(
         StoreAddress store,
         Func<EventRetention>? retention = null,
         TimeProvider? clock = null,
         bool replyNotices = false,
-        bool blocksHide = false
+        bool blocksHide = false,
+        EntityJournal? entities = null
     )
-        : base(store)
     {
+        Entities = entities ?? new(store);
         clock ??= TimeProvider.System;
         Retention = retention ?? (static () => EventRetention.None);
         OldestTicks = () => Retention().Age is { Ticks: > 0 } age ? (clock.GetUtcNow() - age).UtcTicks : 0;
@@ -81,6 +83,12 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
             ORDER BY sequence_number LIMIT @limit
             """;
     }
+
+    public EntityJournal Entities { get; }
+
+    public StoreAddress Store => Entities.Store;
+
+    public StoreReader Reader => Entities.Reader;
 
     /// <summary>Returns the retention in effect. No read returns events that exceed its age.</summary>
     public Func<EventRetention> Retention { get; }
@@ -137,6 +145,9 @@ internal sealed class RoomJournal : EntityJournal, IDisposable
     /// <summary>Returns the room's key for a persistence id.</summary>
     public static string RoomOf(string id) =>
         RoomTraits.OfId(id).KeyOf(id[(id.IndexOf('/', StringComparison.Ordinal) + 1)..]);
+
+    /// <inheritdoc cref="EntityJournal.IsUnavailable" />
+    public bool IsUnavailable() => Entities.IsUnavailable();
 
     /// <summary>Returns the events after a sequence number, in order.</summary>
     /// <exception cref="DbException">The database is unavailable.</exception>

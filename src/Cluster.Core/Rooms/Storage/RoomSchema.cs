@@ -52,10 +52,7 @@ internal static class RoomSchema
                 CREATE TABLE IF NOT EXISTS {store.Table(DisplayNames)}(
                     user_name TEXT PRIMARY KEY, display_name TEXT NOT NULL)
                 """,
-            $"""
-                CREATE TABLE IF NOT EXISTS {store.Table(FeedCursorTable.Name)}(
-                    name TEXT PRIMARY KEY, position BIGINT NOT NULL, seen_at BIGINT NOT NULL)
-                """,
+            FeedCursorTable.Statement(store),
         ];
 
     /// <summary>The third migration: blocks and hidden conversations.</summary>

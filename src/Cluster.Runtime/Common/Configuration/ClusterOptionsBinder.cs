@@ -47,11 +47,7 @@ internal sealed class ClusterOptionsBinder
 
     private void BindSection(object target, IConfigurationSection section)
     {
-        var settings = target
-            .GetType()
-            .GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(p => p.CanWrite)
-            .ToList();
+        var settings = Setting.AllOf(target);
         foreach (var child in section.GetChildren())
         {
             if (
@@ -68,7 +64,7 @@ internal sealed class ClusterOptionsBinder
             {
                 if (ReadSecretFile(child, section.GetSection(name)) is not { } content)
                     continue;
-                secret.SetValue(target, content);
+                secret.Set(content);
                 (target as IRereadsSecret)?.SetSecretFile(Path.GetFullPath(child.Value!.Trim()));
             }
             else if (
@@ -81,12 +77,12 @@ internal sealed class ClusterOptionsBinder
                     .Order(StringComparer.Ordinal);
                 _errors.Add(
                     $"{child.Path} is not a known setting; {section.Path} has {string.Join(", ", validNames)}. "
-                        + "Correct the name or remove it."
+                        + $"Correct the name or remove it.{(target as ISettingsRoot)?.Hint}"
                 );
             }
-            else if (Read(setting.PropertyType, setting.GetValue(target), child) is { } read)
+            else if (Read(setting.Type, setting.Get(), child) is { } read)
             {
-                setting.SetValue(target, read);
+                setting.Set(read);
             }
         }
     }

@@ -8,4 +8,10 @@ namespace ActorCluster.Common;
 internal interface ISettingsRoot
 {
     const string Controllers = "Controllers";
+
+    /// <summary>The sections of features, which are not among the class's properties.</summary>
+    IEnumerable<Setting> Sections => [];
+
+    /// <summary>What to do about an unknown key, besides correcting or removing it.</summary>
+    string Hint => "";
 }

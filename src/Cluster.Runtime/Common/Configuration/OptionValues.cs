@@ -17,10 +17,6 @@ internal static class OptionValues
                 .Order(StringComparer.Ordinal)
                 .SelectMany(name => Flatten(dictionary[name]!, $"{key}:{name}")),
             IReadOnlyList<string> list => list.Select((value, i) => KeyValuePair.Create($"{key}:{i}", value)),
-            _ => options
-                .GetType()
-                .GetProperties()
-                .Where(p => p.CanWrite)
-                .SelectMany(p => Flatten(p.GetValue(options), $"{key}:{p.Name}")),
+            _ => Setting.AllOf(options).SelectMany(setting => Flatten(setting.Get(), $"{key}:{setting.Name}")),
         };
 }

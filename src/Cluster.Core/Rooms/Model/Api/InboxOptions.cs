@@ -1,6 +1,6 @@
 namespace ActorCluster.ChatRooms;
 
-/// <summary>The settings under <c>Cluster:Inbox</c>. Give every node the same.</summary>
+/// <summary>Receipts, notices and the deletion of rooms. Give every node the same settings.</summary>
 public sealed class InboxOptions
 {
     /// <summary>Whether members of a room of up to 20 see how far the others have read.</summary>

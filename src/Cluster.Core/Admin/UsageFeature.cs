@@ -1,21 +1,25 @@
 using System.Reflection;
+using ActorCluster.Admin;
 using ActorCluster.Background;
 using ActorCluster.Backups;
 using ActorCluster.Common;
+using ActorCluster.Diagnostics;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Diagnostics;
+[assembly: Module<UsageFeature>]
+
+namespace ActorCluster.Admin;
 
 /// <summary>
 /// Periodically samples this node's activity and resource usage, for the control centre and the metrics.
 /// </summary>
-/// <param name="node">The node's state.</param>
-/// <param name="dataFolder">The node's data folder.</param>
-internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeature
+internal sealed class UsageFeature(NodeState node, ClusterOptions options) : NodeFeature, IModule
 {
-    public static readonly IReadOnlyList<Migration> Tables = [new("usage", 1, UsageTable.Statements)];
+    public static IReadOnlyList<Migration> Tables { get; } = [new("usage", 1, UsageTable.Statements)];
 
     public static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(10);
 
@@ -35,8 +39,6 @@ internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeat
             [var number, { Length: > 7 } commit] => $"{number}+{commit[..7]}",
             var parts => string.Join('+', parts),
         };
-
-    public override IReadOnlyList<Migration> Migrations => Tables;
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
@@ -96,7 +98,7 @@ internal sealed class UsageFeature(NodeState node, string dataFolder) : NodeFeat
         {
             var file = node.Store.File;
             return new DriveInfo(
-                file is null ? Path.GetFullPath(dataFolder) : StoreLocation.RealPathOf(file)
+                file is null ? Path.GetFullPath(options.Data) : StoreLocation.RealPathOf(file)
             ).AvailableFreeSpace;
         }
         catch (Exception cause) when (cause is IOException or ArgumentException or UnauthorizedAccessException)

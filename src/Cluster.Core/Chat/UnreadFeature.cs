@@ -1,10 +1,15 @@
 using ActorCluster.Background;
+using ActorCluster.Chat;
 using ActorCluster.Common;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
+using ActorCluster.Rooms;
 
-namespace ActorCluster.Rooms;
+[assembly: Module<UnreadFeature>]
+
+namespace ActorCluster.Chat;
 
 /// <summary>
 /// Runs the background tasks from which unread messages, mentions and replies are counted, each on the oldest available
@@ -14,9 +19,9 @@ internal sealed class UnreadFeature(
     NodeState node,
     RoomJournal journal,
     JournalStore store,
-    RoomKindFeature chat,
-    RoomKindFeature conferences
-) : NodeFeature
+    ChatFeature chat,
+    RoomKinds kinds
+) : NodeFeature, IModule
 {
     private static readonly TimeSpan s_pollEvery = TimeSpan.FromSeconds(1);
     private static readonly FollowerTask s_counts = new(
@@ -33,19 +38,17 @@ internal sealed class UnreadFeature(
         TimeSpan.FromSeconds(10)
     );
 
-    private bool HasRooms => chat.Plan is not null || conferences.Plan is not null;
-
     public override void Configure(NodeContext context)
     {
         if (chat.Plan is not null)
             node.Capabilities.UnionWith([s_mentions.Capability, s_replies.Capability]);
-        if (HasRooms)
+        if (kinds.IsAnyEnabled)
             node.Capabilities.Add(s_counts.Capability);
     }
 
     public override void Serve(NodeContext context, MembershipAgent membership)
     {
-        if (HasRooms)
+        if (kinds.IsAnyEnabled)
             context.Run(s_counts.Of(new UncountedWriter(journal.Store, WriteAsync), node, journal));
         if (chat.Plan is null)
             return;

@@ -3,6 +3,7 @@ using ActorCluster.Admin;
 using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
 using ActorCluster.Diagnostics;
+using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Settings;
@@ -10,54 +11,23 @@ using ActorCluster.Sharding;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Hosting;
 
-namespace ActorCluster.Hosting;
+namespace ActorCluster.Diagnostics;
 
-/// <summary>
-/// Implements <see cref="IGatewayNode"/>: it reports this node's settings, readiness and status to the gateway and to
-/// operators.
-/// </summary>
-internal sealed class GatewayNode(
+/// <summary>Reports this node's readiness and the cluster's status. Thread-safe; no call blocks.</summary>
+internal sealed class NodeReport(
     NodeState node,
-    ClusterOptions options,
     MembershipFeature membership,
     DiagnosticsFeature diagnostics,
-    AdminFeature admin,
     IControllers controllers,
     IHostApplicationLifetime? host = null
-) : IGatewayNode
+)
 {
     private const string Starting = "the application's hosted services are starting";
     private const string Stopping = "the node is stopping";
 
     private readonly OwnClusterFeature? _ownCluster = membership as OwnClusterFeature;
 
-    public string Name => options.Node.Name;
-
-    public ImmutableArray<string> HostOrder { get; } = options.HostList;
-
-    public ImmutableArray<string> Origins { get; } = options.OriginList;
-
-    public ImmutableArray<string> PageUrls =>
-        [
-            .. Incarnations
-                .Select(row => row.Url.Length > 0 ? row.Url : row.ListenUrl())
-                .Where(url => url.Length > 0)
-                .Distinct(StringComparer.Ordinal),
-        ];
-
-    public ImmutableArray<string> Secrets => admin.Secrets;
-
-    public int ConnectionsMax => options.Limits.Connections;
-
-    public int UserConnections => options.Limits.UserConnections;
-
-    public int UserOpenMessages => options.Limits.UserOpenMessages;
-
-    public long BufferedBytesMax => (long)options.Limits.BufferedMegabytes << 20;
-
-    public int UserMessages => options.Limits.UserMessages;
-
-    public int RoomMessages => options.Limits.RoomMessages;
+    private string Name => node.Name;
 
     public NodeReadiness Readiness =>
         node.State switch
@@ -87,16 +57,10 @@ internal sealed class GatewayNode(
             var (readiness, _) => readiness,
         };
 
-    public Affinity Affinity => Live.Options.Affinity;
-
-    public bool IsBackEnd => Live.Options.Modes.GetValueOrDefault(Name) == NodeMode.BackEnd;
-
     public bool IsDraining =>
         node.Membership is { } agent
         && agent.Snapshot.Find(agent.Self.Id)?.DrainBy is not null
         && agent.Snapshot.Members.Any(row => row is { DrainBy: null, Mode: not NodeMode.BackEnd });
-
-    public bool IsStranded => node.Membership?.IsStranded == true;
 
     private ImmutableArray<Finding> Findings => diagnostics.Findings;
 

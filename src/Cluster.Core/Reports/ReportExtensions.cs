@@ -19,7 +19,7 @@ public static class ReportExtensions
         where T : class, IReportHandler
     {
         ArgumentNullException.ThrowIfNull(name);
-        CoreFeatures
+        NodeModules
             .Of(akka)
             .Get<ReportsFeature>()
             .Events.Add(name, [ReportEvents.Opened, ReportEvents.Decided], (scope, _, type, report, cancel) =>

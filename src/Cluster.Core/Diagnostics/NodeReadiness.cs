@@ -1,4 +1,6 @@
-namespace ActorCluster.Admin;
+using ActorCluster.History;
+
+namespace ActorCluster.Diagnostics;
 
 /// <summary>Whether clients may be sent to a node.</summary>
 /// <param name="IsReady">True if the node can serve clients.</param>

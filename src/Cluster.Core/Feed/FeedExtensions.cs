@@ -80,7 +80,7 @@ public static class FeedExtensions
     {
         ArgumentNullException.ThrowIfNull(name);
         ArgumentNullException.ThrowIfNull(kind);
-        var known = CoreFeatures.Of(akka).Get<EntityKindsFeature>().Find(kind.Trim().ToLowerInvariant())
+        var known = NodeModules.Of(akka).Get<EntityKindsFeature>().Find(kind.Trim().ToLowerInvariant())
             ?? throw new ClusterStartException(
                 $"Feed handler '{name}': call WithEntities for the kind '{kind}' first."
             );
@@ -116,7 +116,7 @@ public static class FeedExtensions
         return akka;
     }
 
-    private static FeedFeature FeedOf(AkkaConfigurationBuilder akka) => CoreFeatures.Of(akka).Get<FeedFeature>();
+    private static FeedFeature FeedOf(AkkaConfigurationBuilder akka) => NodeModules.Of(akka).Get<FeedFeature>();
 
     private static FeedOptions OptionsOf(Action<FeedOptions>? configure)
     {

@@ -22,7 +22,7 @@ public static class BotExtensions
     {
         if (!ChatNames.IsUser(user))
             throw new ClusterStartException($"WithBot: the id is '{user}'; give a user id of 1 to 64 characters.");
-        CoreFeatures.Of(akka).Get<RoomsFeature>().Journal.Bots.Add(user);
+        NodeModules.Of(akka).Get<RoomsFeature>().Journal.Bots.Add(user);
         return akka;
     }
 }

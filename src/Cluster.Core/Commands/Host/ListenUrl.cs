@@ -1,4 +1,6 @@
-namespace ActorCluster.Hosting;
+using ActorCluster.Hosting;
+
+namespace ActorCluster.Commands;
 
 /// <summary>
 /// Derives the default of <c>Cluster:Node:Clients</c> from the address on which the web server is configured to listen.

@@ -8,6 +8,7 @@ using ActorCluster.Feed;
 using ActorCluster.History;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
+using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
 using ActorCluster.Rooms;
@@ -21,28 +22,7 @@ namespace ActorCluster.Hosting;
 /// <summary>The migrations of all features, for tools that fill a database without running a node.</summary>
 internal static class ClusterSchema
 {
-    public static IReadOnlyList<Migration> All { get; } =
-    [
-        .. DatabaseCheck.Schema,
-        .. JournalFeature.Tables,
-        .. RoomsFeature.Tables,
-        .. PresenceFeature.Tables,
-        .. ConferencesFeature.Tables,
-        .. JobsFeature.Tables,
-        .. BackupsFeature.Tables,
-        .. DiagnosticsFeature.Tables,
-        .. AdminFeature.Tables,
-        .. SearchFeature.Tables,
-        .. UserDataFeature.Tables,
-        .. UsageFeature.Tables,
-        .. FeedFeature.Tables,
-        .. EntityKindsFeature.Tables,
-        .. EffectsFeature.Tables,
-        .. TaskReportFeature.Tables,
-        .. ConditionsFeature.Tables,
-        .. HistoryFeature.Tables,
-        .. UpgradesFeature.Tables,
-    ];
+    public static IReadOnlyList<Migration> All { get; } = [.. DatabaseCheck.Schema, .. ModuleList.Installed.Tables];
 
     /// <summary>Prepares a database in the same way as a starting node.</summary>
     public static Task PrepareAsync(

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Diagnostics;
+namespace ActorCluster.Admin;
 
 /// <summary>A node's activity and resource usage since its previous sample.</summary>
 internal sealed record UsageSample(string Node, string Version)
