@@ -11,7 +11,7 @@ compiler=$(ls -v "${NUGET_PACKAGES:-$HOME/.nuget/packages}"/microsoft.netcore.ap
 framework() { dotnet --list-runtimes | sed -n "s/^$1 \(11[^ ]*\) \[\(.*\)\]$/\2\/\1/p" | tail -n 1; }
 references=(-r "$(framework Microsoft.NETCore.App)/*.dll" -r "$(framework Microsoft.AspNetCore.App)/*.dll" -r "src/Cluster.Sample/$out/*.dll")
 
-for name in Runtime Core Gateway; do
+for name in Runtime Entities Core Gateway; do
   file=ActorCluster.$name.dll
   "$compiler" -O "${references[@]}" -o "$work/$file" "src/Cluster.$name/$out/$file" >/dev/null
 done

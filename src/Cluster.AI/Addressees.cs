@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.AI;
 

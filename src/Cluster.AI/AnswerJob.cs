@@ -5,7 +5,6 @@ using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 using Akka.Hosting;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 using Akka.Hosting;
 
 namespace ActorCluster.AI;

@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.AI;
 

@@ -4,7 +4,6 @@ using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using Akka.Hosting;
 using Microsoft.Extensions.Logging;
 

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
-using ActorCluster.Diagnostics;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 

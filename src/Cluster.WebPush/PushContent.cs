@@ -7,7 +7,6 @@ using ActorCluster.Gateway;
 using ActorCluster.Hosting;
 using ActorCluster.Presence;
 using ActorCluster.Reports;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 

@@ -1,8 +1,8 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Reports;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.UserData;
 

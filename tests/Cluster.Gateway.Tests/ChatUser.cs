@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.ChatRooms;
 using ActorCluster.Client;
-using ActorCluster.Rooms;
-using JournalItem = ActorCluster.Rooms.RoomItem;
+using JournalItem = ActorCluster.ChatRooms.RoomItem;
 using RoomItem = ActorCluster.Client.RoomItem;
 
 namespace ActorCluster.Gateway.Tests;

@@ -16,22 +16,28 @@ public sealed partial class LayerTests
     [
         .. Of(
             "Runtime",
-            "Common Upgrades Storage Events Membership Background Links Leases Standalone Controllers Lifecycle"
+            "Common Upgrades Storage Events Membership Background Links Leases Standalone Controller Lifecycle"
+        ),
+        .. Of(
+            "Entities",
+            "Persistence/Serialization Modules Persistence Sharding Entities Jobs Hooks Effects Import Upgrades"
+        ),
+        .. Of("Entities", "Diagnosis Setup"),
+        .. Of("Core", "ChatRooms/Files ChatRooms ChatRooms/Search Presence ChatRooms/Entity Conferences/Media"),
+        .. Of(
+            "Core",
+            "Conferences/Placement Conferences ChatRooms/Dispatch Operations/Notifications Operations/Backups"
         ),
         .. Of(
             "Core",
-            "Persistence Sharding Entities Files Rooms Search Presence Chat Media Placement Conferences Commands Jobs Hooks"
-        ),
-        .. Of(
-            "Core",
-            "Effects Notifications Backups Import Feed Upgrades UserData Reports History Diagnostics Admin Setup"
+            "ChatRooms/Feed Upgrades Operations/UserData ChatRooms/Reports ChatRooms/History Operations/Admin"
         ),
         .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Hubs Admin Identity Endpoints"),
         .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),
     ];
 
     /// <summary>
-    /// The order of the folders in Rooms. Those in one string may use each other; "" is Rooms itself.
+    /// The order of the folders in the layer ChatRooms. Those in one string may use each other; "" is ChatRooms itself.
     /// </summary>
     private static readonly string[] s_partsOfRooms =
     [
@@ -49,6 +55,7 @@ public sealed partial class LayerTests
             .LoadAssemblies(
                 typeof(ClusterStoreExtensions).Assembly,
                 typeof(ClusterOptions).Assembly,
+                typeof(ActorCluster.ChatRooms.IChatRooms).Assembly,
                 typeof(ClusterEndpoints).Assembly,
                 typeof(SignalR.HubClient).Assembly
             )
@@ -102,6 +109,13 @@ public sealed partial class LayerTests
             line => Regex.IsMatch(line, "\"(MailKit|Quartz|linq2db|Akka.Persistence.Sql)\"")
         );
 
+    [Fact]
+    public void The_entities_need_no_mail_client() =>
+        Assert.DoesNotContain(
+            File.ReadLines(Path.Combine(Repository.Root, "src", "Cluster.Entities", "packages.lock.json")),
+            line => Regex.IsMatch(line, "MailKit|MimeKit|BouncyCastle")
+        );
+
     private static IEnumerable<string> Of(string project, string folders) =>
         folders.Split(' ').Select(folder => $"Cluster.{project}/{folder}");
 
@@ -135,13 +149,22 @@ public sealed partial class LayerTests
     /// </summary>
     private static int? PartOfRooms(string[] path)
     {
-        if (path is not ["Cluster.Core", "Rooms", .. var folders, var file] || Path.GetExtension(file) != ".cs")
+        if (
+            path is not [_, _, .. var folders, var file]
+            || LayerOf(path) != Array.IndexOf(s_layers, "Cluster.Core/ChatRooms")
+            || Path.GetExtension(file) != ".cs"
+        )
             return null;
         return Array.FindIndex(s_partsOfRooms, part => part.Split(' ').Contains(folders.FirstOrDefault("")));
     }
 
-    private static Dictionary<string, int> LayersOfTheSources() =>
-        LayersOfTheSources(path => Array.IndexOf(s_layers, $"{path[0]}/{path[1]}"));
+    private static Dictionary<string, int> LayersOfTheSources() => LayersOfTheSources(path => LayerOf(path));
+
+    /// <summary>A subfolder is in the layer of its folder, unless it is listed itself.</summary>
+    private static int LayerOf(string[] path) =>
+        Array.IndexOf(s_layers, string.Join('/', path.Take(3))) is >= 0 and var own
+            ? own
+            : Array.IndexOf(s_layers, $"{path[0]}/{path[1]}");
 
     private static Dictionary<string, int> LayersOfTheSources(Func<string[], int?> layerOfPath)
     {

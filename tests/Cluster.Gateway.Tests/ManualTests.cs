@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
 

@@ -1,4 +1,4 @@
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway.Tests;
 

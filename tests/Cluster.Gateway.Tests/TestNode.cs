@@ -1,12 +1,12 @@
 using System.Net.WebSockets;
 using System.Security.Claims;
 using ActorCluster.Admin;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Gateway.Tests.Hosts;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorCluster.Admin;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Gateway;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

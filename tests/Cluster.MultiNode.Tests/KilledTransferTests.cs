@@ -97,7 +97,7 @@ public sealed class KilledTransferTests : IAsyncDisposable
     private async Task TidyLaterAsync()
     {
         var store = StoreLocation.ForSqliteFile(_cluster.Store);
-        using var files = new Rooms.RoomFiles(store);
+        using var files = new ChatRooms.RoomFiles(store);
         files.Contents.Stores.Configure(new() { Folder = Share }, null, []);
         files.Contents.Owners.Secrets = [SampleCluster.Secret];
         foreach (var table in (string[])["ac_file", "ac_file_object"])

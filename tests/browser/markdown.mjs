@@ -35,7 +35,7 @@ const noise = () => some(40, () => pick(PIECES));
 
 /** The server's pattern for what has no mentions, with its atomic groups as look-aheads. */
 function serversPattern() {
-  const source = readFileSync(new URL('../../src/Cluster.Core/Rooms/Mentions/MentionParser.cs', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../../src/Cluster.Core/ChatRooms/Mentions/MentionParser.cs', import.meta.url), 'utf8');
   const [, fencedCode] = /FencedCode =\s+@"\(\?sm:(.*)\)"/.exec(source);
   const pattern = source.split('"""')[1].replace('{{FencedCode}}', fencedCode)
     .replace(/^ *#.*$/gm, '').replace(/(\[(?:\\.|[^\]])*\])|\s+/g, '$1');

@@ -36,7 +36,7 @@ await runCases({
   },
 
   'each rejection of a room or an account has a translation'() {
-    const ofRooms = read('Cluster.Core/Rooms/Model/Api/RoomRefusal.cs').match(/(?<=^ {4})\w+(?=,$)/gm).filter(code => code !== 'None');
+    const ofRooms = read('Cluster.Core/ChatRooms/Model/Api/RoomRefusal.cs').match(/(?<=^ {4})\w+(?=,$)/gm).filter(code => code !== 'None');
     const files = readdirSync(new URL('../../src/Cluster.Sample/SignIn', import.meta.url), { recursive: true })
       .filter(file => file.endsWith('.cs'));
     const ofAccounts = files.flatMap(file => read(`Cluster.Sample/SignIn/${file}`).match(/(?<=(?:Status\d{3}\w+),\s+")\w+(?=")/g) ?? []);

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Demo.Nodes;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Gateway;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Bench.Office;
 

@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Bench.Office;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorCluster.Bench.Chat;
-using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
 using ActorCluster.Demo.Nodes;
 using ActorCluster.Events;
 using ActorCluster.Storage;

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.UserData;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;

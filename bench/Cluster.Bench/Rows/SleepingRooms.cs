@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorCluster.Backups;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 

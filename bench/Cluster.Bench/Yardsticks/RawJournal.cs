@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Diagnostics;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;

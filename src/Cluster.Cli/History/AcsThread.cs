@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.History;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Cli.History;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.History;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Upgrades;
 

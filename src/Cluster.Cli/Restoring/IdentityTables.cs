@@ -1,4 +1,5 @@
 using ActorCluster.Backups;
+using ActorCluster.Persistence;
 
 namespace ActorCluster.Cli.Restoring;
 
@@ -71,7 +72,7 @@ internal static class IdentityTables
     {
         foreach (var table in tables.Intersect(["AspNetUserClaims", "AspNetRoleClaims", "Registration"]))
         {
-            var name = target.Address.Table(BulkConnection.Quoted(table));
+            var name = target.Address.Table(ClusterTables.Quoted(table));
             await target
                 .Db.RunAsync(
                     $"SELECT setval(pg_get_serial_sequence(@name, 'Id'), max(\"Id\")) FROM {name}",

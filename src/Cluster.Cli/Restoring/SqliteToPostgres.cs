@@ -59,15 +59,15 @@ internal static class SqliteToPostgres
 
     private static async Task CopyAsync(BulkConnection source, BulkConnection target, string table)
     {
-        var targetTable = target.Address.Table(BulkConnection.Quoted(table));
+        var targetTable = target.Address.Table(ClusterTables.Quoted(table));
 
         // Remove the initial rows that the migrations have inserted.
         await target.Db.RunAsync($"DELETE FROM {targetTable}").ConfigureAwait(false);
-        await using var select = source.Db.Command($"SELECT * FROM {BulkConnection.Quoted(table)}");
+        await using var select = source.Db.Command($"SELECT * FROM {ClusterTables.Quoted(table)}");
         using var rows = select.ExecuteReader();
         var columns = string.Join(
             ", ",
-            Enumerable.Range(0, rows.FieldCount).Select(i => BulkConnection.Quoted(rows.GetName(i)))
+            Enumerable.Range(0, rows.FieldCount).Select(i => ClusterTables.Quoted(rows.GetName(i)))
         );
         Type[] types;
         using (var probe = target.Db.Command($"SELECT {columns} FROM {targetTable}"))

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Cli.Files;
 using ActorCluster.Diagnosis;
-using ActorCluster.Diagnostics;
 using ActorCluster.Files;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Cli.History;
 using ActorCluster.Files;
 using ActorCluster.History;
 using ActorCluster.Hosting;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Cli.Verbs;

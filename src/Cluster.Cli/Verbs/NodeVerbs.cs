@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 
 namespace ActorCluster.Cli.Verbs;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorCluster.Common;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Leases;
 using ActorCluster.Storage;
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.UserData;
 
 namespace ActorCluster.Cli.Verbs;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Conferences;
 

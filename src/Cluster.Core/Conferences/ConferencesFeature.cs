@@ -1,3 +1,4 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
@@ -9,7 +10,6 @@ using ActorCluster.Membership;
 using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Placement;
-using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
 using Akka.Actor;

@@ -1,10 +1,10 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Modules;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
 using Akka.Actor;

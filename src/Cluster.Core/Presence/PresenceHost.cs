@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 

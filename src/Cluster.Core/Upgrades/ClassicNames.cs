@@ -1,6 +1,6 @@
 using System.Globalization;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Upgrades;
 

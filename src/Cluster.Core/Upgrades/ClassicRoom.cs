@@ -1,7 +1,6 @@
-using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 using Classic = ActorCluster.Upgrades.Wire;

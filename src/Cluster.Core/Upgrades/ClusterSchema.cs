@@ -1,21 +1,7 @@
-using ActorCluster.Admin;
-using ActorCluster.Backups;
-using ActorCluster.Conferences;
-using ActorCluster.Diagnostics;
-using ActorCluster.Effects;
-using ActorCluster.Entities;
-using ActorCluster.Feed;
-using ActorCluster.History;
-using ActorCluster.Jobs;
 using ActorCluster.Membership;
 using ActorCluster.Modules;
-using ActorCluster.Persistence;
-using ActorCluster.Presence;
-using ActorCluster.Rooms;
-using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Upgrades;
-using ActorCluster.UserData;
 
 namespace ActorCluster.Hosting;
 

@@ -2,7 +2,6 @@ using System.Text;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Upgrades;

@@ -1,8 +1,8 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Modules;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Upgrades;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;

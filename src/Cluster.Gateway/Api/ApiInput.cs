@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 

@@ -4,7 +4,6 @@ using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 
 namespace ActorCluster.Gateway;

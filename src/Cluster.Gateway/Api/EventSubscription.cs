@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway;
 

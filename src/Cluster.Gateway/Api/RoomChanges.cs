@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using Google.Protobuf;
 
 namespace ActorCluster.Gateway;

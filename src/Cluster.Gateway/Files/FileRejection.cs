@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Net.Http.Headers;

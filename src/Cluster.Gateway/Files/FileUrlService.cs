@@ -3,7 +3,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorCluster.Gateway;

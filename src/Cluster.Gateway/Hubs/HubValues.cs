@@ -3,7 +3,7 @@ using System.Collections;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using ActorCluster.Background;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.Sessions;
 using ActorCluster.UserData;
 

@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

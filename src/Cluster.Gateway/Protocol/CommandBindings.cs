@@ -1,11 +1,9 @@
 using System.Text.Json;
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Presence;
 using ActorCluster.Reports;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Users;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

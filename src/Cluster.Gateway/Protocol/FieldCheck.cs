@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

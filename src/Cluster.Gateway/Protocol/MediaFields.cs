@@ -1,8 +1,8 @@
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Media;
 using ActorCluster.Placement;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

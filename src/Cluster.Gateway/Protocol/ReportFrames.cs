@@ -1,6 +1,6 @@
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Reports;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

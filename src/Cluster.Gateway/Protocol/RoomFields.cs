@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
@@ -38,7 +37,7 @@ internal sealed record RoomFields
     /// <summary>For <c>join</c>: true to only subscribe, which fails for a user who is not a member.</summary>
     public bool IfMember { get; init; }
 
-    /// <inheritdoc cref="Rooms.JoinCommand.CreatesUnowned" />
+    /// <inheritdoc cref="ChatRooms.JoinCommand.CreatesUnowned" />
     public bool IsUnowned { get; init; }
 
     /// <summary>For <c>leave</c>: the newest item of a conversation that the user has seen.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 
 namespace ActorCluster.Gateway;

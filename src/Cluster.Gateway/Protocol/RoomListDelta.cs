@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,11 +1,9 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Users;
 
 namespace ActorCluster.Gateway;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Security.Claims;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.Logging;
 
 namespace ActorCluster.Gateway;

@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

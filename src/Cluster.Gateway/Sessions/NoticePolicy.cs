@@ -1,10 +1,10 @@
 using System.Security.Claims;
 using System.Security.Cryptography;
 using ActorCluster.Admin;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Feed;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 

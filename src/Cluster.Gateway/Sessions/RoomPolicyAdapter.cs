@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Security.Claims;
 using ActorCluster.Admin;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Hosting;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

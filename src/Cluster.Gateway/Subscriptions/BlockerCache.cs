@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

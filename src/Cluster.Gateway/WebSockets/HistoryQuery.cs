@@ -1,7 +1,7 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

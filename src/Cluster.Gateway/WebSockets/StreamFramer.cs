@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using ActorCluster.Controllers;
+using ActorCluster.Controller;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;

@@ -1,5 +1,5 @@
 using ActorCluster.Common;
-using ActorCluster.Controllers;
+using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,4 @@
-using ActorCluster.Controllers;
+using ActorCluster.Controller;
 using ActorCluster.Diagnosis;
 using ActorCluster.Downing;
 using ActorCluster.Hosting;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorCluster.Controller;
-using ActorCluster.Controllers;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using Akka.Actor;

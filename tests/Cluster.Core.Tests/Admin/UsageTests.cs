@@ -1,6 +1,5 @@
 using ActorCluster.Admin;
 using ActorCluster.Common;
-using ActorCluster.Diagnostics;
 
 namespace ActorCluster.Tests.Admin;
 

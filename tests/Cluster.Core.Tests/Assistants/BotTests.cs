@@ -7,7 +7,6 @@ using ActorCluster.Commands;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Users;

@@ -1,7 +1,6 @@
 using ActorCluster.AI;
 using ActorCluster.ChatRooms;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Assistants;
 

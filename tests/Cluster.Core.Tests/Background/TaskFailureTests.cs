@@ -3,7 +3,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;

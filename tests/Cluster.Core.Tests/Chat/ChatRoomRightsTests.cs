@@ -1,6 +1,4 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Chat;
 

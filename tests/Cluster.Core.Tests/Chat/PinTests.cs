@@ -1,6 +1,4 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 

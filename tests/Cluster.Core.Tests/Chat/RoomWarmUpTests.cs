@@ -1,6 +1,5 @@
-using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Rooms;
 using ActorCluster.Tests.Shared;

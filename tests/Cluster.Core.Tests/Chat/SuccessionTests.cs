@@ -1,7 +1,5 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Chat;
 

@@ -1,13 +1,10 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
-using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.TestKit;

@@ -2,8 +2,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
-using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;
 using Akka.TestKit.Xunit2;

@@ -1,7 +1,6 @@
 using System.Reflection;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using Xunit.Abstractions;
 

@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using Microsoft.Extensions.Time.Testing;
 using Xunit.Abstractions;

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Commands;

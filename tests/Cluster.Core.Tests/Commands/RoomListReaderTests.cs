@@ -1,6 +1,5 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Commands;

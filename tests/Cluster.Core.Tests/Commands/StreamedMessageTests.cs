@@ -104,7 +104,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         await node.Get<IUserData>().EraseAsync("bot");
         await writing;
         Assert.True(Assert.Single(await rooms.MessagesAsync("erased")) is { IsOff: true, Text: "" });
-        Assert.Empty(await node.Get<ActorCluster.Rooms.RoomsFeature>().Journal.Drafts.RoomsAsync());
+        Assert.Empty(await node.Get<ActorCluster.ChatRooms.RoomsFeature>().Journal.Drafts.RoomsAsync());
 
         async Task EndsAsync(StreamState state, RoomRefusal why, string text, Func<string, long, Task> cause)
         {
@@ -137,7 +137,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         var options = new StreamOptions { Once = Guid.NewGuid(), Attempt = 1 };
         var (first, seq) = await BeginAsync(node.Rooms, "job", options, cancel.Token);
         await SendAsync("so far");
-        var drafts = node.Get<ActorCluster.Rooms.RoomsFeature>().Journal.Drafts;
+        var drafts = node.Get<ActorCluster.ChatRooms.RoomsFeature>().Journal.Drafts;
         await TestCluster.UntilAsync<bool>(
             "the text is stored",
             async () => await drafts.FindAsync("job", seq, "bot") is [{ Text: "so far" }],
@@ -201,7 +201,7 @@ public sealed class StreamedMessageTests(ITestOutputHelper output)
         var first = (await net.StartInOrderAsync("one"))[0];
         var (writing, seq) = await BeginAsync(first.Rooms, "lobby");
         await SendAsync("stored");
-        var drafts = first.Get<ActorCluster.Rooms.RoomsFeature>().Journal.Drafts;
+        var drafts = first.Get<ActorCluster.ChatRooms.RoomsFeature>().Journal.Drafts;
         await TestCluster.UntilAsync(
             "it is stored",
             () => drafts.FindAsync("lobby", seq),

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Persistence;
 
 namespace ActorCluster.Tests.Conferences;

@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Conferences;
 

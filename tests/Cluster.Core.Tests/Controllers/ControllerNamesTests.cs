@@ -1,5 +1,4 @@
 using ActorCluster.Controller;
-using ActorCluster.Controllers;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;
 using Akka.Hosting;

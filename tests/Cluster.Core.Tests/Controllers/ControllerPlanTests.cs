@@ -1,6 +1,5 @@
 using ActorCluster.Common;
 using ActorCluster.Controller;
-using ActorCluster.Controllers;
 using ActorCluster.Membership;
 using ActorCluster.Settings;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorCluster.Controller;
-using ActorCluster.Controllers;
 using ActorCluster.Membership;
 using ActorCluster.Tests.Membership;
 

@@ -1,4 +1,4 @@
-using ActorCluster.Controllers;
+using ActorCluster.Controller;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Storage;

@@ -1,5 +1,4 @@
 using ActorCluster.Controller;
-using ActorCluster.Controllers;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Controllers;

@@ -1,4 +1,4 @@
-using ActorCluster.Controllers;
+using ActorCluster.Controller;
 
 namespace ActorCluster.Tests.Controllers;
 

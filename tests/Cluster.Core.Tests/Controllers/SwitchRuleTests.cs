@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using ActorCluster.Controller;
-using ActorCluster.Controllers;
 using ActorCluster.Tests.Membership;
 
 namespace ActorCluster.Tests.Controllers;

@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
 using ActorCluster.Diagnosis;
-using ActorCluster.Diagnostics;
 using ActorCluster.Events;
 using ActorCluster.Hosting;
 using ActorCluster.Lifecycle;

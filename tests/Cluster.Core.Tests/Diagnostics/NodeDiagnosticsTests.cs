@@ -1,6 +1,6 @@
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;

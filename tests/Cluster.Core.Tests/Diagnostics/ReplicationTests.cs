@@ -1,4 +1,4 @@
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 

@@ -1,9 +1,9 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Jobs;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Admin;
 using ActorCluster.Tests.Cli;

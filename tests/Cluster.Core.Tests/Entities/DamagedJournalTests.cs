@@ -1,5 +1,5 @@
 using ActorCluster.Cli;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;

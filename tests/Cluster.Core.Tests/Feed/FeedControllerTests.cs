@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorCluster.Background;
+using ActorCluster.ChatRooms;
 using ActorCluster.Controller;
 using ActorCluster.Feed;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;

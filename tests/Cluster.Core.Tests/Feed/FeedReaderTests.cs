@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Storage;
 

@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;

@@ -3,7 +3,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Files;
 using ActorCluster.Hosting;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.History;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;

@@ -68,7 +68,7 @@ public sealed class HistoryTests(ITestOutputHelper output)
         var archive = files.Archive(Room("lobby"), Message(1, "ann", "old"));
         await history.ImportAsync(archive);
         Assert.Empty(
-            await new ActorCluster.Rooms.InboxQueries(node.Get<ActorCluster.Membership.NodeState>().Store, () =>
+            await new ActorCluster.ChatRooms.InboxQueries(node.Get<ActorCluster.Membership.NodeState>().Store, () =>
                 0
             ).ReceiptsAsync("lobby")
         );

@@ -7,7 +7,6 @@ using ActorCluster.Feed;
 using ActorCluster.History;
 using ActorCluster.Hosting;
 using ActorCluster.Jobs;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;
@@ -341,7 +340,7 @@ public sealed class TransferTests : IAsyncLifetime
         for (var number = 0; number < 3; number++)
             await _old.Rooms.SayAsync(room, Ann, "old");
         var (store, id) = (_old.Node.Store, RoomJournal.IdOf(room));
-        var memory = await new RoomReplay(store, new(store)).LoadAsync(id, new ActorCluster.Chat.ChatRoom(room));
+        var memory = await new RoomReplay(store, new(store)).LoadAsync(id, new ActorCluster.ChatRooms.ChatRoom(room));
         await using var line = new StoreConnection(store);
         await line.TransactAsync(db =>
             db.RunAllAsync([

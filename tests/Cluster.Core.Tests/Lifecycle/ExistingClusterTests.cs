@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using ActorCluster.Admin;
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Hosting;

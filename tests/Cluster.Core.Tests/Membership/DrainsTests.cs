@@ -1,4 +1,4 @@
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
 using ActorCluster.Tests.Hosting;
 using Akka.Actor;

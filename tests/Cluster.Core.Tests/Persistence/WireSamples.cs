@@ -1,4 +1,3 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Controller;
@@ -7,7 +6,6 @@ using ActorCluster.Hooks;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Presence;
 

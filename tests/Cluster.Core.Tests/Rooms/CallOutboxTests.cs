@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Rooms;
 

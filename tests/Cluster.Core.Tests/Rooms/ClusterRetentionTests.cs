@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Rooms;

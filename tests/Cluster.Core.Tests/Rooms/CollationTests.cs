@@ -1,4 +1,4 @@
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;

@@ -1,6 +1,4 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ActorCluster.Tests.Rooms;

@@ -3,7 +3,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Feed;
 using ActorCluster.Hosting;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;
 using ActorCluster.Tests.Shared;

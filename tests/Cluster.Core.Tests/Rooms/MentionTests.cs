@@ -1,6 +1,5 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
 using Microsoft.Extensions.Time.Testing;

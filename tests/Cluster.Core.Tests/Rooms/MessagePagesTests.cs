@@ -1,4 +1,4 @@
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.Tests.Storage;
 
 namespace ActorCluster.Tests.Rooms;

@@ -1,6 +1,5 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
 

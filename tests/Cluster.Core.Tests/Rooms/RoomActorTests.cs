@@ -1,8 +1,6 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Storage;
 using Akka.Actor;

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Tests.Storage;
 

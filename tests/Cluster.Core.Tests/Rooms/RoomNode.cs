@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Sharding;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Storage;

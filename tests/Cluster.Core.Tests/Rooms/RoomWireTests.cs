@@ -1,10 +1,8 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Rooms;
 

@@ -1,6 +1,6 @@
 using System.IO.Compression;
+using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Hosting;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Rooms;

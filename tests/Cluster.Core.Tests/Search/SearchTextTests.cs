@@ -1,4 +1,4 @@
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.Search;
 
 namespace ActorCluster.Tests.Search;

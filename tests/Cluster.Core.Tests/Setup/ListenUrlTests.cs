@@ -1,5 +1,4 @@
 using ActorCluster.Commands;
-using ActorCluster.Hosting;
 
 namespace ActorCluster.Tests.Hosting;
 

@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.Storage;
 

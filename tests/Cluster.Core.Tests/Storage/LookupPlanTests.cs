@@ -1,7 +1,7 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 

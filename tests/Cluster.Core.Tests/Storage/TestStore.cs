@@ -1,8 +1,8 @@
 using System.Data.Common;
+using ActorCluster.ChatRooms;
 using ActorCluster.Files;
 using ActorCluster.Persistence;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.UserData;

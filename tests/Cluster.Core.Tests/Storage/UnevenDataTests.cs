@@ -4,7 +4,6 @@ using ActorCluster.Commands;
 using ActorCluster.History;
 using ActorCluster.Jobs;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using Xunit.Abstractions;

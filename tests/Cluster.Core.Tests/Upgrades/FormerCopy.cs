@@ -1,10 +1,9 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.IO.Compression;
-using ActorCluster.Chat;
+using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Releases;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using ActorCluster.Upgrades;

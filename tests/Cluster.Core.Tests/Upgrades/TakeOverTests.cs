@@ -4,7 +4,6 @@ using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Releases;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Rooms;
 using ActorCluster.Tests.Shared;

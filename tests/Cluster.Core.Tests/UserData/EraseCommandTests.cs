@@ -1,8 +1,6 @@
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Tests.UserData;
 

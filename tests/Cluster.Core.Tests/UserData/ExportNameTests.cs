@@ -1,5 +1,5 @@
 using System.Text;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using ActorCluster.UserData;
 
 namespace ActorCluster.Tests.UserData;

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Gateway.Tests.Authorization;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Users;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 

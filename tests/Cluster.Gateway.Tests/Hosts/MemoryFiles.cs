@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 

@@ -3,12 +3,11 @@ using System.Collections.Immutable;
 using ActorCluster.Admin;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Diagnostics;
+using ActorCluster.Diagnosis;
 using ActorCluster.Entities;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 
 namespace ActorCluster.Gateway.Tests.Hosts;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 

@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.Hosts;
 

@@ -2,9 +2,9 @@ using System.Buffers;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
 using ActorCluster.Conferences;
 using ActorCluster.Feed;
-using ActorCluster.Rooms;
 using ActorCluster.UserData;
 
 namespace ActorCluster.Gateway.Tests;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
 

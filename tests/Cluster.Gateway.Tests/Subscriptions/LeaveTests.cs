@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
 using ActorCluster.Client;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Gateway.Tests.Hosts;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests.ChatRooms;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
 using ActorCluster.Gateway.Tests.Hosts;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway.Tests;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
+using ActorCluster.ChatRooms;
 using ActorCluster.Client;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.MultiNode.Tests.Nemesis;
 

@@ -1,7 +1,7 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Placement;
-using ActorCluster.Rooms;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;

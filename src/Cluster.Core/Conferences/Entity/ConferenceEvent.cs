@@ -1,5 +1,4 @@
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 

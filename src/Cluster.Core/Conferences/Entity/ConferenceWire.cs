@@ -1,7 +1,7 @@
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 using Google.Protobuf;
 
-[assembly: ActorCluster.Rooms.RoomCodec<ActorCluster.Conferences.ConferenceWire>]
+[assembly: ActorCluster.ChatRooms.RoomCodec<ActorCluster.Conferences.ConferenceWire>]
 
 namespace ActorCluster.Conferences;
 

@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Placement;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 

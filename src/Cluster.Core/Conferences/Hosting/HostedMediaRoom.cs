@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using ActorCluster.ChatRooms;
 using ActorCluster.Media;
 using ActorCluster.Placement;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Placement;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;
 

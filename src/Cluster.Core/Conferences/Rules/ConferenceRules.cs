@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using ActorCluster.Chat;
 using ActorCluster.ChatRooms;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Conferences;
 

@@ -47,7 +47,7 @@ internal sealed record Participant(
     /// </summary>
     public long ReadsFrom { get; init; }
 
-    /// <inheritdoc cref="Rooms.JoinCommand.Device" />
+    /// <inheritdoc cref="ChatRooms.JoinCommand.Device" />
     public ulong Device { get; init; }
 
     /// <summary>Whether the user joined as an administrator. Only administrators can remove such a user.</summary>

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Media;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 using Akka.Actor;
 
 namespace ActorCluster.Conferences;

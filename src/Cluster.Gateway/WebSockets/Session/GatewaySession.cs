@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.WebSockets;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 

@@ -3,7 +3,6 @@ using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
 using ActorCluster.Membership;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

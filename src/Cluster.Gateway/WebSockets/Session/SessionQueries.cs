@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

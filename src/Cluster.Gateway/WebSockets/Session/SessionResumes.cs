@@ -3,7 +3,6 @@ using ActorCluster.Commands;
 using ActorCluster.Common;
 using ActorCluster.Conferences;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

@@ -2,7 +2,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Entities;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 

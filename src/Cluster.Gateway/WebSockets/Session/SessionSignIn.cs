@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
-using ActorCluster.Rooms;
 
 namespace ActorCluster.Gateway;
 
@@ -20,7 +20,7 @@ internal sealed class SessionSignIn(GatewaySession session, Credentials credenti
 
     public ClientId Client { get; private set; }
 
-    /// <inheritdoc cref="Rooms.JoinCommand.Device" />
+    /// <inheritdoc cref="ChatRooms.JoinCommand.Device" />
     public ulong Device => (ulong)Client.Value;
 
     /// <summary>True once the welcome frame is queued. No notification may be sent before that.</summary>

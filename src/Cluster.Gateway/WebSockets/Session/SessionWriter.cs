@@ -1,5 +1,5 @@
 using System.Net.WebSockets;
-using ActorCluster.Rooms;
+using ActorCluster.ChatRooms;
 
 namespace ActorCluster.Gateway;
 

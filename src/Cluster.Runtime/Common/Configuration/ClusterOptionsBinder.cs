@@ -1,6 +1,5 @@
 using System.Collections;
 using System.Collections.Immutable;
-using System.Reflection;
 using ActorCluster.Hosting;
 using Microsoft.Extensions.Configuration;
 

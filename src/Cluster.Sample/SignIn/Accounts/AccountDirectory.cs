@@ -1,6 +1,6 @@
 using System.Security.Claims;
+using ActorCluster.ChatRooms;
 using ActorCluster.Presence;
-using ActorCluster.Rooms;
 using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Users;

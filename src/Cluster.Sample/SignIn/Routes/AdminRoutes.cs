@@ -1,6 +1,6 @@
 using System.Security.Claims;
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using ActorCluster.Sessions;
 using static Microsoft.AspNetCore.Http.StatusCodes;
 

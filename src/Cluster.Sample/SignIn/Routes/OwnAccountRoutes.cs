@@ -1,5 +1,5 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
-using ActorCluster.Rooms;
 using ActorCluster.Sessions;
 using ADRaffy.ENSNormalize;
 

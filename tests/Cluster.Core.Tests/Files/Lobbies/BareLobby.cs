@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Tests.Files;

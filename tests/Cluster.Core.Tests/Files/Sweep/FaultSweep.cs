@@ -1,7 +1,7 @@
 using ActorCluster.Backups;
+using ActorCluster.ChatRooms;
 using ActorCluster.Entities;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Shared;
 using Xunit.Abstractions;

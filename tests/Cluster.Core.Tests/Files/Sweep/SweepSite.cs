@@ -1,6 +1,6 @@
+using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Files;
-using ActorCluster.Rooms;
 using ActorCluster.Storage;
 using ActorCluster.Tests.Cli;
 using Microsoft.Data.Sqlite;

@@ -1,6 +1,6 @@
 using System.Data.Common;
+using ActorCluster.ChatRooms.Wire;
 using ActorCluster.Demo.Histories;
-using ActorCluster.Rooms.Wire;
 using Google.Protobuf;
 using Microsoft.Data.Sqlite;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorCluster.ChatRooms;
 using ActorCluster.Persistence;
-using ActorCluster.Rooms;
 using Akka.Actor;
 
 namespace ActorCluster.Gateway.Tests.Access.Model;
