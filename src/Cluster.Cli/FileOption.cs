@@ -59,7 +59,7 @@ internal static class FileOption
             return view.Tables.Contains(FileTables.ObjectsName)
                 ? true
                 : throw new RejectionException(
-                    "no node of this version has used the database yet. Update the nodes first."
+                    "no node of this version with ActorCluster.Core has used the database yet. Update the nodes first."
                 );
         });
 

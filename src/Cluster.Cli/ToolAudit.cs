@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorCluster.Admin;
+using ActorCluster.Diagnosis;
 using ActorCluster.Storage;
 
 namespace ActorCluster.Cli;

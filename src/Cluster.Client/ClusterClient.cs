@@ -250,34 +250,23 @@ public sealed class ClusterClient : IAsyncDisposable
     /// </exception>
     /// <exception cref="ClientResetException">The outcome is unknown.</exception>
     public Task<long> CreateAsync(string room, CancellationToken cancel = default) =>
-        _commands.CreateAsync(room, cancel);
+        CreateAsync(room, null, null, cancel);
 
     /// <inheritdoc cref="CreateAsync(string, CancellationToken)" path="/*[not(self::param)]" />
     /// <param name="room">The room's name.</param>
     /// <param name="title">The display title, at most 100 characters; null for none.</param>
     /// <param name="topic">The topic, at most 1,000 characters; null for none.</param>
     /// <param name="cancel">Stops only the wait.</param>
-    public Task<long> CreateAsync(string room, string? title, string? topic, CancellationToken cancel = default) =>
-        _commands.CreateAsync(room, title, topic, cancel);
-
-    /// <summary>
-    /// Creates a room with the application's type and data, with the user as its owner, and subscribes to it.
-    /// </summary>
-    /// <param name="room">The room's name.</param>
-    /// <param name="type">At most 64 characters; null for none.</param>
+    /// <param name="type">The application's name for the data, at most 64 characters; null for none.</param>
     /// <param name="data">Any JSON value except JSON null, of at most 8,192 bytes and 16 levels; null for none.</param>
-    /// <param name="title">At most 100 characters; null for none.</param>
-    /// <param name="topic">At most 1,000 characters; null for none.</param>
-    /// <param name="cancel">Stops only the wait.</param>
-    /// <inheritdoc cref="CreateAsync(string, CancellationToken)" path="/returns|/exception" />
-    public Task<long> CreateWithDataAsync(
+    public Task<long> CreateAsync(
         string room,
-        string? type,
-        JsonElement? data,
-        string? title = null,
-        string? topic = null,
-        CancellationToken cancel = default
-    ) => _commands.CreateWithDataAsync(room, type, data, title, topic, cancel);
+        string? title,
+        string? topic,
+        CancellationToken cancel = default,
+        string? type = null,
+        JsonElement? data = null
+    ) => _commands.CreateAsync(room, type, data, title, topic, cancel);
 
     /// <summary>
     /// Replaces a room's type and data. This is allowed for moderators and owners, and for both users of a direct
@@ -618,24 +607,15 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <param name="before">The page ends before this sequence number.</param>
     /// <param name="limit">1 to 500.</param>
     /// <param name="cancel">Stops only the wait.</param>
+    /// <param name="onlyMessages">Leaves out the other items, such as joins. A page then has 100 at most.</param>
     /// <exception cref="CommandRefusedException">For example <see cref="ErrorCodes.NotInRoom"/>.</exception>
     public Task<HistoryPage> HistoryBeforeAsync(
         string room,
         long before,
         int limit,
-        CancellationToken cancel = default
-    ) => _queries.HistoryBeforeAsync(room, before, limit, cancel);
-
-    /// <summary>
-    /// Reads up to 100 of the newest messages before an item, without the other items, such as joins.
-    /// </summary>
-    /// <inheritdoc cref="HistoryBeforeAsync" path="/*[not(self::summary)]" />
-    public Task<HistoryPage> MessagesBeforeAsync(
-        string room,
-        long before,
-        int limit,
-        CancellationToken cancel = default
-    ) => _queries.MessagesBeforeAsync(room, before, limit, cancel);
+        CancellationToken cancel = default,
+        bool onlyMessages = false
+    ) => _queries.HistoryBeforeAsync(room, before, limit, onlyMessages, cancel);
 
     /// <summary>Searches messages by text and returns the newest first.</summary>
     /// <param name="text">1 to 100 characters, as in <see cref="MessageSearch.Text"/>.</param>
@@ -726,15 +706,8 @@ public sealed class ClusterClient : IAsyncDisposable
     public Task<IReadOnlyList<OwnRoom>> RoomsAsync(CancellationToken cancel = default) => _queries.RoomsAsync(cancel);
 
     /// <summary>
-    /// Returns a page of the user's rooms. <see cref="RoomsAsync"/> returns only the first page, of up to 1,000 rooms.
-    /// </summary>
-    /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>
-    /// <param name="cancel">Stops only the wait.</param>
-    public Task<OwnRoomsPage> RoomsPageAsync(long after = 0, CancellationToken cancel = default) =>
-        _queries.RoomsPageAsync([], after, cancel);
-
-    /// <summary>
-    /// Returns the same complete page as <see cref="RoomsPageAsync"/>, but transfers only the entries that differ.
+    /// Returns a complete page of the user's rooms, but transfers only the entries that differ from the known ones.
+    /// <see cref="RoomsAsync"/> returns only the first page, of up to 1,000 rooms.
     /// </summary>
     /// <param name="known">The entries that the caller has. The first 1,000 are compared.</param>
     /// <param name="after">The <see cref="OwnRoomsPage.After"/> of the previous page; 0 for the first.</param>
@@ -776,22 +749,8 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Checks which of the given users are connected to any node.</summary>
     /// <param name="users">1 to 500 names.</param>
     /// <param name="cancel">Stops only the wait.</param>
-    /// <returns>The users who are online.</returns>
-    public Task<IReadOnlySet<string>> PresenceAsync(
-        IReadOnlyCollection<string> users,
-        CancellationToken cancel = default
-    ) => _activity.PresenceAsync(users, cancel);
-
-    /// <summary>
-    /// Works like <see cref="PresenceAsync"/>, and also returns the names that the application's user directory does
-    /// not know.
-    /// </summary>
-    /// <param name="users">1 to 500 names.</param>
-    /// <param name="cancel">Stops only the wait.</param>
-    public Task<PresenceReport> PresenceReportAsync(
-        IReadOnlyCollection<string> users,
-        CancellationToken cancel = default
-    ) => _activity.PresenceReportAsync(users, cancel);
+    public Task<PresenceReport> PresenceAsync(IReadOnlyCollection<string> users, CancellationToken cancel = default) =>
+        _activity.PresenceAsync(users, cancel);
 
     /// <summary>Records that the user has read a room up to a message. The position never moves back.</summary>
     /// <param name="room">A room that the user is a member of.</param>

@@ -24,7 +24,7 @@ public sealed class CustomDataTests : IAsyncLifetime
     [Fact]
     public async Task Commands_carry_type_and_data_in_order()
     {
-        _ = _client.CreateWithDataAsync("shop", "ticket", Json("-1.5"));
+        _ = _client.CreateAsync("shop", null, null, type: "ticket", data: Json("-1.5"));
         _ = _client.SayWithDataAsync("shop", "hi", "order", Json("""{ "note": null }"""), reply: 3);
         _ = _client.EditWithDataAsync("shop", 4, "ho", Json("[]"));
         _ = _client.SetDataAsync("shop", null, null);
@@ -90,10 +90,7 @@ public sealed class CustomDataTests : IAsyncLifetime
         const string Profiles = """ "profiles":[{"user":"u1","displayName":"Ann","avatarUrl":"/a.png"}]""";
         Assert.Equal([new("u1", "Ann", "/a.png")], await AnswerAsync(_client.UsersAsync(["u1"]), Profiles));
         Assert.Single(await AnswerAsync(_client.SearchUsersAsync("an"), Profiles));
-        var report = await AnswerAsync(
-            _client.PresenceReportAsync(["u1", "x"]),
-            """ "online":["u1"],"unknown":["x"]"""
-        );
+        var report = await AnswerAsync(_client.PresenceAsync(["u1", "x"]), """ "online":["u1"],"unknown":["x"]""");
         Assert.Equal(("u1", "x"), (report.Online.Single(), report.Unknown.Single()));
         Assert.Equal(["y"], await AnswerAsync(_client.WatchUsersAsync(["y"]), """ "unknown":["y"]"""));
     }

@@ -98,7 +98,7 @@ internal sealed class ChatUser : IAsyncDisposable
     public Task UntilPresentAsync(string user, bool present) =>
         Eventually.IsAsync(
             $"{Name} finds {user} {(present ? "present" : "absent")}",
-            async () => (await Client.PresenceAsync([user])).Contains(user) == present,
+            async () => (await Client.PresenceAsync([user])).Online.Contains(user) == present,
             () => present ? "absent" : "present"
         );
 

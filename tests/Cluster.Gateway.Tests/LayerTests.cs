@@ -32,7 +32,10 @@ public sealed partial class LayerTests
             "Core",
             "ChatRooms/Feed Upgrades Operations/UserData ChatRooms/Reports ChatRooms/History Operations/Admin"
         ),
-        .. Of("Gateway", "Protocol Subscriptions Sessions Files WebSockets Http Api Hubs Admin Identity Endpoints"),
+        .. Of(
+            "Gateway",
+            "Protocol Subscriptions Sessions Files WebSockets Http Api Commands Hubs Admin Identity Endpoints"
+        ),
         .. Of("SignalR", "Common Wire Links Clients Tables Nodes Hubs Setup"),
     ];
 

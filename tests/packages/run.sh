@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the server of docs/getting-started.md as its reader would: from the packages built here, and from the projects of this clone.
-# Then, from the packages: the template, the manual's examples, a program with the runtime alone, and the folders of examples/.
+# Then, from the packages: the template, the manual's examples, programs without chat, and the folders of examples/.
 # ./run.sh --without-browser: leaves out the chats in Chromium.
 # ./run.sh --long [CHECK...]: instead, the checks that take minutes: the README in a fresh clone, production, Aspire, Blazor
 #   WebAssembly, and the cells under faults.
@@ -38,7 +38,7 @@ readme() { # folder, reference
 }
 build() { dotnet build "$@" -c Release -v quiet --nologo; }
 
-solution packed "$root"/src/Cluster.{Runtime,Core,Gateway,SignalR,Client,Testing,Files.S3,AI,WebPush,Templates,Cli}/*.csproj
+solution packed "$root"/src/Cluster.{Runtime,Entities,Core,Gateway,SignalR,Client,Testing,Files.S3,AI,WebPush,Templates,Cli}/*.csproj
 dotnet pack packed.slnx -c Release --no-build -o feed -v quiet --nologo -warnaserror >pack 2>&1 ||
   { cat pack >&2; echo "packages: the projects do not pack without a warning." >&2; exit 1; }
 version=$(basename feed/ActorCluster.Gateway.*.nupkg .nupkg | sed 's/ActorCluster.Gateway.//')
@@ -62,6 +62,8 @@ readme readers/FromPackages "$(ours Gateway)"
 sed -i 's/PersistKeysToCluster();/& builder.Services.AddSignalR();/; s/MapClusterApi();/& app.MapClusterHub();/' readers/FromPackages/Program.cs
 project readers/Runtime "$(ours Runtime)"
 cp "$here/RuntimeOnly.cs" readers/Runtime
+project readers/Counters "$(ours Entities)"
+block csharp "$root/docs/without-chat.md" >readers/Counters/Program.cs
 # The examples of this manual, and those of the last release's, which must go on compiling.
 for name in Manual Released; do
   project readers/$name "$(ours Gateway SignalR Files.S3 AI Client WebPush)
@@ -257,6 +259,21 @@ manual() { [ -e Example10.cs ] && [ -e $out/Manual.dll ]; }
 
 released_manual() { [ -e Example10.cs ] && [ -e $out/Released.dll ]; }
 
+entities_alone() {
+  ! grep -iE 'MailKit|ActorCluster\.Core' obj/project.assets.json && reserve_ports || return
+  export Cluster__Secret='a secret of the tests' Cluster__Store__Sqlite=$PWD/shop.db
+  dotnet $out/Counters.dll --urls "$one" --Cluster:Node:Name=one --Cluster:Node:Link="127.0.0.1:$seed" >log.one 2>&1 &
+  first=$!
+  answers Healthy "$one/health/ready" || return
+  dotnet $out/Counters.dll --urls "$two" --Cluster:Node:Name=two --Cluster:Node:Link="127.0.0.1:$link" >log.two 2>&1 &
+  second=$!
+  answers Healthy "$two/health/ready" && answers '"seq":1' -X POST "$one/counters/visits/5" && stop $first || return
+  answers '"value":5' "$two/counters/visits" || return
+  until=$((SECONDS + 30))
+  until grep -q 'ticker begins term 2' log.two; do [ $SECONDS -lt $until ] && sleep 0.2 || return; done
+  stop $second
+}
+
 runtime_alone() {
   ! grep -iE 'MailKit|Quartz|linq2db|Akka.Persistence.Sql' obj/project.assets.json && timeout 60 dotnet $out/Runtime.dll --Cluster:Store:Sqlite=own.db
 }
@@ -423,6 +440,7 @@ check orders readers/orders/Orders "examples/orders or its tests failed."
 check shop readers/shop "examples/shop failed."
 check on_net8 readers/net8 "on .NET 8, the gateway does not say that it needs .NET 11."
 check moderation readers/moderation "examples/moderation failed."
+check entities_alone readers/Counters "the manual's node without chat failed, or ActorCluster.Entities brings too much."
 check runtime_alone readers/Runtime "a singleton actor does not run with ActorCluster.Runtime alone, or that package brings too much."
 check from_projects FromProjects "the manual's first server failed from the projects."
 check manual readers/Manual "an example of the manual does not compile."

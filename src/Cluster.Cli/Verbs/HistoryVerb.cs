@@ -249,7 +249,9 @@ internal static class HistoryVerb
     private static void RequireCurrentTables(ToolSite site)
     {
         if (!site.Tables.Contains(RoomStarts.Name))
-            throw new RejectionException($"no node of this version has used {StoreLocation.Describe(site.Store)}.");
+            throw new RejectionException(
+                $"no node of this version with ActorCluster.Core has used {StoreLocation.Describe(site.Store)}."
+            );
     }
 
     private static async Task<HistoryReport> RunAsync(

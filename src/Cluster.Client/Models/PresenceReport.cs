@@ -1,6 +1,6 @@
 namespace ActorCluster.Client;
 
-/// <summary>The result of <see cref="ClusterClient.PresenceReportAsync"/>.</summary>
+/// <summary>The result of <see cref="ClusterClient.PresenceAsync"/>.</summary>
 public sealed class PresenceReport
 {
     internal PresenceReport(IReadOnlySet<string> online, IReadOnlyList<string> unknown)

@@ -23,6 +23,18 @@ internal sealed class RoomsFeature(NodeState node, ClusterOptions options, Entit
         IUserRows,
         IModule
 {
+    /// <summary>Removes the contents of deleted files, once an hour, and 5 s after a failed deletion.</summary>
+    /// <value>Each node that hosts rooms</value>
+    public const string FileCleanupTask = "file-cleanup";
+
+    /// <summary>Removes the messages and files of deleted rooms, every 30 s.</summary>
+    /// <value>Each node that hosts rooms</value>
+    public const string DeletedRoomsTask = "deleted-rooms";
+
+    /// <summary>Deletes expired events, about once an hour in the whole cluster.</summary>
+    /// <value>Each node that hosts rooms</value>
+    public const string RetentionTask = "retention";
+
     public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("rooms", 1, RoomSchema.Statements),
@@ -97,7 +109,7 @@ internal sealed class RoomsFeature(NodeState node, ClusterOptions options, Entit
         if (!Kinds.IsAnyEnabled)
             return;
         context.Run(
-            new(TaskNames.FileCleanup, "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
+            new(FileCleanupTask, "Deleted files are not removed", s_hourly, CleanUpFilesAsync)
             {
                 ShouldRunHere = () => Journal.Files.NeedsCleanUp || TakesItsShare(),
                 IsUrgent = () => Journal.Files.NeedsCleanUp,
@@ -109,7 +121,7 @@ internal sealed class RoomsFeature(NodeState node, ClusterOptions options, Entit
         );
         var purge = new RoomPurge(writer.DisposeWith(context.System), node.Clock);
         context.Run(
-            new(TaskNames.DeletedRooms, "Deleted rooms keep their data", s_purgeEvery, stop => PurgeAsync(purge, stop))
+            new(DeletedRoomsTask, "Deleted rooms keep their data", s_purgeEvery, stop => PurgeAsync(purge, stop))
             {
                 ShouldRunHere = TakesItsShare,
                 IsPaused = () => Journal.IsUnavailable(),
@@ -121,9 +133,7 @@ internal sealed class RoomsFeature(NodeState node, ClusterOptions options, Entit
             return;
         var expiry = new RoomExpiry(writer.DisposeWith(context.System), s_shortDelay, node.Clock);
         context.Run(
-            new(TaskNames.Retention, "Expired messages are not deleted", s_hourly, stop =>
-                ExpireAsync(expiry, context, stop)
-            )
+            new(RetentionTask, "Expired messages are not deleted", s_hourly, stop => ExpireAsync(expiry, context, stop))
             {
                 ShouldRunHere = TakesItsShare,
                 IsPaused = () => Journal.IsUnavailable(),

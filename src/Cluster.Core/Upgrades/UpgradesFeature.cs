@@ -27,8 +27,8 @@ internal sealed class UpgradesFeature(NodeState node, ChatHost host) : NodeFeatu
 
     private TakeOver? _takeOver;
 
-    /// <summary>A new feed handler gets the events that are taken over.</summary>
-    public static IReadOnlyList<Type> After => [typeof(SearchFeature), typeof(FilesFeature), typeof(FeedFeature)];
+    /// <summary>Its migrations change other modules' tables, and a new feed handler must get the events that it takes over.</summary>
+    public static Turn Turn => Turn.Late;
 
     public override IPreparationStep SchemaStep(NodeContext context) =>
         _takeOver = ClassicRoom.CreateTakeOver(

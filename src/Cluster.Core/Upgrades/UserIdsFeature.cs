@@ -24,6 +24,8 @@ internal interface IUserIdChoice
 /// </summary>
 internal sealed class UserIdsFeature(NodeState node) : NodeFeature, IModule
 {
+    public static Turn Turn => Turn.Late;
+
     public static IReadOnlyList<Type> After => [typeof(UpgradesFeature)];
 
     public override IPreparationStep SchemaStep(NodeContext context) =>

@@ -23,6 +23,7 @@ internal sealed class DiagnosticsFeature(NodeState node, EntityHost entities) : 
         new("findings", 1, FindingTable.Statements),
         new("findings", 2, FindingTable.ReplicaIdentity),
         new("findings", 3, FindingTable.CodedStatements),
+        new("audit", 1, store => [AuditTable.Statement(store)]),
     ];
 
     private volatile NodeDiagnostics? _diagnostics;

@@ -18,6 +18,10 @@ namespace ActorCluster.Diagnosis;
 /// </summary>
 internal sealed class TaskReportFeature(NodeState node) : NodeFeature, IModule
 {
+    /// <summary>Stores the states of the node's tasks in the database.</summary>
+    /// <value>Each node</value>
+    public const string TaskReportTask = "task-report";
+
     public static IReadOnlyList<Migration> Tables { get; } = [new("tasks", 1, TaskTable.Statements)];
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(2);
@@ -49,7 +53,7 @@ internal sealed class TaskReportFeature(NodeState node) : NodeFeature, IModule
             context.Tasks.LocalTasks.Select(task => (task.Name, (double?)task.FailingFor.TotalSeconds))
         );
         context.Run(
-            new(TaskNames.TaskReport, "The list of background tasks is out of date", s_pollInterval, _ =>
+            new(TaskReportTask, "The list of background tasks is out of date", s_pollInterval, _ =>
                 WriteAsync(context, membership)
             )
         );

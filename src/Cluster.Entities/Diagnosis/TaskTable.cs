@@ -109,7 +109,7 @@ internal sealed class TaskTable(StoreAddress store, StoreSession db)
         return hasSucceeded ? "ok" : "waiting";
     }
 
-    private static string TimeOf(long unixMs) =>
+    public static string TimeOf(long unixMs) =>
         unixMs == 0
             ? ""
             : DateTimeOffset

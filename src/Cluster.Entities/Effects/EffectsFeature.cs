@@ -17,6 +17,10 @@ namespace ActorCluster.Effects;
 /// <summary>Delivers the effects that entities and the application's transactions have committed.</summary>
 internal sealed class EffectsFeature(NodeState node, EntityKindsFeature kinds, JobsFeature jobs) : NodeFeature, IModule
 {
+    /// <summary>Retries the effects that have failed or were left by a crash.</summary>
+    /// <value>One node for each kind of receiver</value>
+    public const string EffectsTask = "effects";
+
     public static IReadOnlyList<Migration> Tables { get; } = [new("dropped-effects", 1, DroppedEffects.Statements)];
 
     private const int ExpectedMax = 10_000;
@@ -34,6 +38,8 @@ internal sealed class EffectsFeature(NodeState node, EntityKindsFeature kinds, J
     private int _expected;
 
     public static void AddServices(IServiceCollection services) => services.AddSingleton<IEffects, TransactionOutbox>();
+
+    public KindNames Names { get; } = new(kinds.Kinds, jobs.KindOf);
 
     public override IEnumerable<Finding?> Warnings =>
         [
@@ -62,7 +68,7 @@ internal sealed class EffectsFeature(NodeState node, EntityKindsFeature kinds, J
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.Run(
-            new(TaskNames.Effects, "Effects are not retried", s_sweepEvery, _ => _dispatcher!.SweepAsync())
+            new(EffectsTask, "Effects are not retried", s_sweepEvery, _ => _dispatcher!.SweepAsync())
             {
                 ShouldRunHere = () => _placement!.Sweeps,
                 IsPaused = () => kinds.Host.Setup.Journal.IsUnavailable(),

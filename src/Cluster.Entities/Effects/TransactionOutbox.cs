@@ -15,7 +15,7 @@ internal sealed class TransactionOutbox(NodeState node, EntityKindsFeature kinds
     private const string Savepoint = "actorcluster_effects";
 
     private readonly Lock _lock = new();
-    private readonly EffectCodec _codec = new(kinds.Find, EntityKind.Complete(new EntityOptions().Json));
+    private readonly EffectCodec _codec = new(() => feature.Names, EntityKind.Complete(new EntityOptions().Json));
     private long _lastNumber;
 
     public async Task AddAsync(

@@ -22,6 +22,22 @@ public interface IJobs
     /// </exception>
     Task<Guid> SubmitAsync(string kind, string input = "", Guid? id = null, CancellationToken cancel = default);
 
+    /// <summary>Queues a job of the kind that <c>WithJob</c> has registered for a type.</summary>
+    /// <typeparam name="TJob">The job. If this node lacks it, its kind is derived from the type's name.</typeparam>
+    /// <param name="input">The job's input, 65,536 UTF-16 code units at most.</param>
+    /// <param name="id">The job's id, by which a retry queues no second one; null for a new one.</param>
+    /// <param name="delay">How long the job waits before its first attempt, 366 days at most.</param>
+    /// <param name="cancel">Stops the wait; the job may still be queued.</param>
+    /// <exception cref="ArgumentException">The type has several kinds, or the input or the delay is invalid.</exception>
+    /// <exception cref="JobException">The job may not have been queued.</exception>
+    Task<Guid> SubmitAsync<TJob>(
+        string input = "",
+        Guid? id = null,
+        TimeSpan delay = default,
+        CancellationToken cancel = default
+    )
+        where TJob : IJob;
+
     /// <summary>Returns a job, or null if it does not exist or is no longer kept.</summary>
     Task<Job?> FindAsync(Guid id, CancellationToken cancel = default);
 

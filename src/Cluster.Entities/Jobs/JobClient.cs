@@ -8,12 +8,9 @@ using Microsoft.Extensions.Logging;
 namespace ActorCluster.Jobs;
 
 /// <summary>Implements <see cref="IJobs"/> with this node's database connection.</summary>
-internal sealed partial class JobClient(
-    NodeState node,
-    Task<JobIntake> intake,
-    TimeSpan askTimeout,
-    ILogger<JobClient> log
-) : IJobs, IDelayedJobs
+internal sealed partial class JobClient(NodeState node, JobsFeature jobs, TimeSpan askTimeout, ILogger<JobClient> log)
+    : IJobs,
+        IDelayedJobs
 {
     public static readonly TimeSpan DelayMax = TimeSpan.FromDays(366);
 
@@ -26,6 +23,14 @@ internal sealed partial class JobClient(
         Guid? id = null,
         CancellationToken cancel = default
     ) => SubmitAfterAsync(TimeSpan.Zero, kind, input, id, cancel);
+
+    public Task<Guid> SubmitAsync<TJob>(
+        string input = "",
+        Guid? id = null,
+        TimeSpan delay = default,
+        CancellationToken cancel = default
+    )
+        where TJob : IJob => SubmitAfterAsync(delay, jobs.KindOf(typeof(TJob)), input, id, cancel);
 
     public async Task<Guid> SubmitAfterAsync(
         TimeSpan delay,
@@ -134,7 +139,7 @@ internal sealed partial class JobClient(
             throw new JobException($"The database is unavailable: {error}", mayHaveTakenEffect: false);
         try
         {
-            return await intake.WaitAsync(askTimeout, cancel).ConfigureAwait(false);
+            return await jobs.Intake.WaitAsync(askTimeout, cancel).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {

@@ -23,6 +23,10 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
     : NodeFeature,
         IModule
 {
+    /// <summary>Runs jobs.</summary>
+    /// <value>Each node that has registered a kind of job</value>
+    public const string JobsTask = "jobs";
+
     public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("jobs", 1, store => JobSchema.Statements(store)),
@@ -80,7 +84,6 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
             .AddSingleton(provider =>
                 ActivatorUtilities.CreateInstance<JobClient>(
                     provider,
-                    provider.GetRequiredService<JobsFeature>().Intake,
                     provider.GetRequiredService<ClusterOptions>().Limits.AskTimeout
                 )
             );
@@ -155,12 +158,22 @@ internal sealed class JobsFeature(NodeState node, ControllerRegistry controllers
         };
         context.WhileServing.Start(
             stop =>
-                context.Tasks.WatchAsync(TaskNames.Jobs, "Jobs are not running", health =>
-                    _worker.RunAsync(health, stop)
-                ),
+                context.Tasks.WatchAsync(JobsTask, "Jobs are not running", health => _worker.RunAsync(health, stop)),
             context.Log
         );
     }
+
+    /// <summary>Returns the kind that has a class. That of a class which this node lacks is derived from its name.</summary>
+    /// <exception cref="ArgumentException">Several kinds have the class.</exception>
+    public string KindOf(Type job) =>
+        Kinds.Where(kind => kind.Value == job).Select(kind => kind.Key).ToList() switch
+        {
+            [] => ControllerNames.FromType(job),
+            [var only] => only,
+            var several => throw new ArgumentException(
+                $"{job.Name} is registered as {string.Join(" and ", several)}. Name the kind instead of the type."
+            ),
+        };
 
     /// <summary>Runs the <see cref="JobScheduler"/> for one term of the node controller.</summary>
     public async Task RunSchedulesAsync(CancellationToken stop)

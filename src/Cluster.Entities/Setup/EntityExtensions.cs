@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorCluster.Common;
+using ActorCluster.Effects;
 using ActorCluster.Entities;
 using Akka.Configuration;
 using Akka.Hosting;
@@ -49,7 +50,7 @@ public static class EntityExtensions
         options ??= new EntityOptions();
         var node = NodeModules.Of(akka);
         var kinds = node.Get<EntityKindsFeature>();
-        var created = CreateKind(kind, rules, options, kinds.Kinds, kinds.Find);
+        var created = CreateKind(kind, rules, options, node.Get<EffectsFeature>().Names);
         var role = string.IsNullOrWhiteSpace(options.Role) ? null : options.Role.Trim();
         var feature = node.Add(new EntityKindFeature(node.State, kinds.Host, kinds.Rows, created, role));
         kinds.Add(feature);
@@ -61,8 +62,7 @@ public static class EntityExtensions
         string kind,
         IEntityRules<TState, TCommand, TEvent> rules,
         EntityOptions options,
-        IEnumerable<EntityKind> others,
-        Func<string, EntityKind?> findKind
+        KindNames others
     )
         where TState : notnull
         where TCommand : class
@@ -76,9 +76,9 @@ public static class EntityExtensions
             error = $"is not a valid name; {PlainName.FixHint}";
         else if (s_reserved.Contains(name))
             error = "is reserved by ActorCluster; rename it";
-        else if (others.Any(other => other.Name == name))
+        else if (others.Entities.Any(other => other.Name == name))
             error = "was added twice; rename one";
-        else if (others.OfType<EntityKind<TState, TCommand, TEvent>>().FirstOrDefault() is { } same)
+        else if (others.Entities.OfType<EntityKind<TState, TCommand, TEvent>>().FirstOrDefault() is { } same)
             error = $"has the same three types as '{same.Name}'; give it a state, command or event type of its own";
         if (error is not null)
             throw new ClusterStartException($"WithEntities: the kind '{kind}' {error}.");
@@ -87,7 +87,8 @@ public static class EntityExtensions
         {
             return new EntityKind<TState, TCommand, TEvent>(name, rules, options.Json)
             {
-                FindKind = findKind,
+                Others = others,
+                RulesType = rules.GetType(),
                 RejectsChangedEvents = options.RejectChangedEvents,
             };
         }

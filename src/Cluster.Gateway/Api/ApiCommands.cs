@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// The handlers of the HTTP API routes that change state. They execute the commands of the client protocol.
+/// The handlers of the HTTP API routes that execute the commands of the client protocol.
 /// </summary>
 internal sealed class ApiCommands
 {
@@ -16,19 +16,13 @@ internal sealed class ApiCommands
     /// <param name="name">
     /// The command's name in the client protocol. For a conference, <c>create</c> is executed as <c>schedule</c>.
     /// </param>
-    /// <param name="fromPath">
-    /// Adds the fields that the route's method and path imply, such as a message's sequence number.
-    /// </param>
-    public Func<ApiCall, Task> HandlerFor(
-        string name,
-        Func<ApiInput, ClientFrame.Command, ClientFrame.Command>? fromPath = null
-    ) =>
+    /// <param name="route">One of the command's routes.</param>
+    public Func<ApiCall, Task> HandlerFor(string name, Route route) =>
         async call =>
         {
             var isSchedule = name == CommandNames.Create && ConferenceKey.Is(call.Input.Address!);
             var sent = await call.Input.CommandAsync(isSchedule ? CommandNames.Schedule : name).ConfigureAwait(false);
-            if (fromPath is not null)
-                sent = EnsureConsistent(sent, fromPath(call.Input, sent));
+            sent = EnsureConsistent(sent, WithPath(call, route, sent));
             var binding = CommandBindings.Find(sent.Name)!;
             if (binding.Check(sent) is { } incomplete)
                 throw new ApiProblem(incomplete);
@@ -60,6 +54,20 @@ internal sealed class ApiCommands
             else
                 await call.ReplyAsync(fields).ConfigureAwait(false);
         };
+
+    /// <summary>Adds the fields that a route's method and path imply.</summary>
+    private static ClientFrame.Command WithPath(ApiCall call, Route route, ClientFrame.Command command)
+    {
+        if (Has("{seq}"))
+            command = command with { Fields = command.Fields with { Seq = call.Input.Seq } };
+        if (Has("{emoji}"))
+            command = command with { Text = call.Input.Segment("emoji") };
+        if (route.Off is { } isOff)
+            command = command with { Fields = command.Fields with { IsOff = isOff } };
+        return Has("{report}") ? ApiReports.WithReport(call.Input, command) : command;
+
+        bool Has(string segment) => route.Target.Contains(segment, StringComparison.Ordinal);
+    }
 
     /// <summary>Returns the command with the fields from its route, or throws if the body contradicts them.</summary>
     private static ClientFrame.Command EnsureConsistent(ClientFrame.Command body, ClientFrame.Command routed)

@@ -130,10 +130,12 @@ internal sealed class ApiInput(HttpRequest request)
         return fromEnd <= rawSegments.Length ? Uri.UnescapeDataString(rawSegments[^fromEnd]) : value;
     }
 
-    /// <summary>Parses a command from the request's body, which must be a JSON object or empty.</summary>
+    /// <summary>Parses a command from the request's body, which must be a JSON object or empty, or the query of a GET.</summary>
     public async Task<ClientFrame.Command> CommandAsync(string name)
     {
-        var body = await ReadBodyAsync().ConfigureAwait(false);
+        var body = HttpMethods.IsGet(request.Method)
+            ? ServerFrames.Write(json => WriteQuery(json, name))
+            : await ReadBodyAsync().ConfigureAwait(false);
         ClientFrame frame;
         try
         {
@@ -170,9 +172,24 @@ internal sealed class ApiInput(HttpRequest request)
     private static string RestorePlusSign(string time) =>
         time.Contains('T', StringComparison.Ordinal) ? time.Replace(' ', '+') : time;
 
+    private void WriteQuery(Utf8JsonWriter json, string command)
+    {
+        foreach (var (name, kind, _) in CommandBindings.Find(command)!.Fields ?? [])
+        {
+            if (Text(name) is not { Length: > 0 } text)
+                continue;
+            if (kind == FieldKind.Flag)
+                json.WriteBoolean(name, Flag(name));
+            else if (kind is FieldKind.Number or FieldKind.Time)
+                json.WriteNumber(name, (kind == FieldKind.Time ? Time(name) : Number(name)) ?? 0);
+            else
+                json.WriteString(name, text);
+        }
+    }
+
     private void RejectFieldsInQuery(string command, JsonElement body)
     {
-        foreach (var field in FieldCheck.FieldsOf(command))
+        foreach (var field in CommandBindings.Find(command)!.FieldNames)
         {
             if (InputMistakes.IsSet(request.Query[field].ToString()) && !body.TryGetProperty(field, out _))
                 throw ApiProblem.Invalid(

@@ -107,12 +107,6 @@ internal static class ApiQueries
         await call.ReplyAsync(json => InboxFrames.WriteReceipts(json, receipts)).ConfigureAwait(false);
     }
 
-    public static async Task BlockedAsync(ApiCall call)
-    {
-        var users = await call.DispatchAsync(new BlockedUsersRequest()).ConfigureAwait(false);
-        await call.ReplyAsync(json => UserFrames.WriteBlocked(json, users)).ConfigureAwait(false);
-    }
-
     public static async Task MembersAsync(ApiCall call, bool invited)
     {
         var room = await call.ResolveRoomAsync().ConfigureAwait(false);

@@ -19,13 +19,6 @@ internal static class ApiReports
             .ConfigureAwait(false);
     }
 
-    public static async Task DecisionsAsync(ApiCall call)
-    {
-        var decided = await call.DispatchAsync(new DecisionsRequest()).ConfigureAwait(false);
-        await call.ReplyAsync(json => ReportFrames.WriteDecisions(json, decided, call.Caller.User))
-            .ConfigureAwait(false);
-    }
-
     public static ClientFrame.Command WithReport(ApiInput input, ClientFrame.Command command)
     {
         var id = ApiInput.ParseNumber("report", input.Segment("report"));

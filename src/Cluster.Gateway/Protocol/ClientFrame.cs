@@ -71,6 +71,15 @@ internal abstract record ClientFrame
 
         /// <summary>Those of the users who have only a stored name, each with their present id or an empty one.</summary>
         public IReadOnlyDictionary<string, string>? WithoutAccount { get; init; }
+
+        /// <summary>The values of the fields that are the command's own; see <see cref="Field.IsOwn"/>.</summary>
+        public IReadOnlyDictionary<string, object>? Values { get; init; }
+
+        public bool Flag(string name) => Values?.GetValueOrDefault(name) is true;
+
+        public long? Number(string name) => Values?.GetValueOrDefault(name) as long?;
+
+        public string String(string name) => Values?.GetValueOrDefault(name) as string ?? "";
     }
 
     /// <summary>An invalid command. The error reply carries its id, which is 0 if the id itself is invalid.</summary>
@@ -278,6 +287,9 @@ internal abstract record ClientFrame
         ConferenceFields? conference = null;
         if (RoomFields.Parse(root, out var error) is not { } fields)
             return new BadCommand(id, $"{name}: {error}");
+        var values = Field.ReadOwn(root, CommandBindings.Find(name)?.Fields ?? [], out error);
+        if (error.Length > 0)
+            return new BadCommand(id, $"{name}: {error}");
         var hasConferenceFields =
             name is CommandNames.Schedule or CommandNames.Reschedule
             || (name == CommandNames.Do && address is not null && ConferenceKey.Is(address));
@@ -296,6 +308,7 @@ internal abstract record ClientFrame
         return new Command(id, name, address, TextOf(root, "text"), prev, after, limit, users.ToImmutable())
         {
             Fields = fields,
+            Values = values,
             Conference = conference,
             Report = name is CommandNames.Report or CommandNames.Decide ? ReportFields.Parse(root) : null,
             Media = media,

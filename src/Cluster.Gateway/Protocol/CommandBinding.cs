@@ -17,18 +17,59 @@ internal enum AddressRequirement
     Conference,
 }
 
+/// <summary>Where a guest of a conference may send a command.</summary>
+internal enum GuestAccess
+{
+    Never,
+    InTheirConference,
+    Always,
+}
+
 /// <summary>
-/// Maps one <c>cmd</c> of the client protocol to a request. Commands that need the state of their connection use this
-/// base class directly, and the session handles them by name.
+/// The descriptor of one <c>cmd</c> of the client protocol. The WebSocket, the hub, the HTTP API and its OpenAPI
+/// document all come from it. Commands that need the state of their connection use this base class directly, and the
+/// session handles them by name.
 /// </summary>
+/// <remarks>
+/// docs/reference/commands.md is generated from the comments of the descriptors. The summary is a command's effect, the
+/// value its fields, and the result the fields of its <c>ok</c>.
+/// </remarks>
+/// <param name="name">The value of <c>cmd</c>.</param>
 /// <param name="address">The kind of address that the command requires.</param>
 /// <param name="describeMissing">
 /// Describes the fields that a frame is missing, as text that completes "NAME needs ..."; returns null if none is
 /// missing.
 /// </param>
-internal class CommandBinding(AddressRequirement address, Func<ClientFrame.Command, string?>? describeMissing = null)
+internal class CommandBinding(
+    string name,
+    AddressRequirement address,
+    Func<ClientFrame.Command, string?>? describeMissing = null
+)
 {
+    public string Name { get; } = name;
+
     public AddressRequirement Address { get; } = address;
+
+    /// <summary>The fields that it reads besides its address; null if they are not checked for mistakes.</summary>
+    public IReadOnlyList<Field>? Fields { get; init; }
+
+    public string[] FieldNames => field ??= [.. Fields?.Select(one => one.Name) ?? []];
+
+    public IReadOnlyList<Route> Routes { get; init; } = [];
+
+    public GuestAccess ForGuests { get; init; }
+
+    /// <summary>
+    /// Returns the field whose accidental omission would be harmful, because the command would then clear a stored
+    /// value, or act on the caller instead of another participant; null for none.
+    /// </summary>
+    public Func<ClientFrame.Command, string?>? Essential { get; init; }
+
+    /// <summary>
+    /// Gets a field that the command does not read, and whether it has a value other than the default. Returns the
+    /// mistake if the client probably expects an effect, and otherwise null.
+    /// </summary>
+    public Func<ClientFrame.Command, string, bool, string?>? DescribeIgnored { get; init; }
 
     /// <summary>
     /// Returns a rejection if the address or a required field is missing; otherwise null. The dispatcher validates the
@@ -43,10 +84,19 @@ internal class CommandBinding(AddressRequirement address, Func<ClientFrame.Comma
             AddressRequirement.ChatRoom when isConference => $"There is no {frame.Name} in a conference.",
             AddressRequirement.Room or AddressRequirement.ChatRoom when frame.Room is null =>
                 $"{frame.Name} needs a room.",
-            _ => describeMissing?.Invoke(frame) is { } missing ? $"{frame.Name} needs {missing}." : null,
+            _ => (describeMissing is null ? MissingField(frame) : describeMissing(frame)) is { } missing
+                ? $"{frame.Name} needs {missing}."
+                : null,
         };
         return error is null ? null : new Rejection(Rejection.BadCommand, error);
     }
+
+    private string? MissingField(ClientFrame.Command frame) =>
+        Fields
+            ?.FirstOrDefault(one =>
+                one is { IsRequired: true, IsOwn: true } && frame.Values?.ContainsKey(one.Name) != true
+            )
+            ?.Name;
 }
 
 /// <summary>
@@ -54,10 +104,11 @@ internal class CommandBinding(AddressRequirement address, Func<ClientFrame.Comma
 /// them, and each at most once.
 /// </summary>
 internal sealed class RoomBinding(
+    string name,
     AddressRequirement address,
     Func<string, ClientFrame.Command, RoomCommand> command,
     Func<ClientFrame.Command, string?>? describeMissing = null
-) : CommandBinding(address, describeMissing)
+) : CommandBinding(name, address, describeMissing)
 {
     public RoomCommand CreateCommand(string user, ClientFrame.Command frame) => command(user, frame);
 }
@@ -67,9 +118,10 @@ internal sealed class RoomBinding(
 /// such commands only read, but some change state, such as <c>read</c>, <c>status</c> and <c>append</c>.
 /// </summary>
 internal abstract class UnorderedBinding(
+    string name,
     AddressRequirement address,
     Func<ClientFrame.Command, string?>? describeMissing
-) : CommandBinding(address, describeMissing)
+) : CommandBinding(name, address, describeMissing)
 {
     /// <summary>True if the reply may be large. A connection runs such commands one at a time.</summary>
     public bool HasLargeReply { get; init; }
@@ -90,11 +142,12 @@ internal abstract class UnorderedBinding(
 
 /// <inheritdoc />
 internal sealed class UnorderedBinding<T>(
+    string name,
     AddressRequirement address,
     Func<string?, ClientFrame.Command, Request<T>> request,
     Action<Utf8JsonWriter, T, QueryContext>? write = null,
     Func<ClientFrame.Command, string?>? describeMissing = null
-) : UnorderedBinding(address, describeMissing)
+) : UnorderedBinding(name, address, describeMissing)
 {
     public override Request CreateRequest(string? room, ClientFrame.Command frame) => request(room, frame);
 

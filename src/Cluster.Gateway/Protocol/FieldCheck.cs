@@ -17,9 +17,6 @@ internal sealed class FieldCheck
     /// <summary>The fields that any command may have.</summary>
     private static readonly string[] s_envelope = ["op", "id", "cmd", "prev", "key", .. Addresses];
 
-    /// <summary>The settings of a scheduled conference.</summary>
-    private static readonly string[] s_plan = ["starts", "expected", "peopleMax", "lobby", "webinar", "media"];
-
     /// <summary>
     /// Fields by which a client would limit who may enter, or how long something lasts. To ignore one would allow more
     /// than was asked for.
@@ -29,55 +26,15 @@ internal sealed class FieldCheck
     /// <summary>The fields that filter a search.</summary>
     private static readonly string[] s_filters = ["since", "until", "author"];
 
-    /// <summary>
-    /// The fields that each command reads besides its address. Commands that are not listed are not checked.
-    /// </summary>
-    private static readonly Dictionary<string, string[]> s_fields = new(StringComparer.Ordinal)
+    /// <summary>The hub's method <c>Listen</c>, which is no command of the protocol.</summary>
+    private static readonly CommandBinding s_listen = new("Listen", AddressRequirement.Room)
     {
-        [CommandNames.Create] = ["title", "topic", "type", "data", "sharedHistory"],
-        [CommandNames.DeleteRoom] = [],
-        [CommandNames.Receipts] = [],
-        [CommandNames.Notify] = ["level", "until"],
-        [CommandNames.Report] = ["seq", "whom", "reason"],
-        [CommandNames.Reports] = ["before", "limit"],
-        [CommandNames.Decide] = ["report", "delete", "ban", "remove", "since", "until", "reason"],
-        [CommandNames.Join] = ["newest", "ifMember", "unowned"],
-        [CommandNames.Leave] = ["upTo"],
-        [CommandNames.Say] = ["text", "reply", "answers", "files", "type", "data", "streamed"],
-        [CommandNames.Append] = ["seq", "piece", "text", "last"],
-        [CommandNames.StopMessage] = ["seq"],
-        [CommandNames.Edit] = ["seq", "text", "data"],
-        [CommandNames.Delete] = ["seq"],
-        [CommandNames.React] = ["seq", "text", "off"],
-        [CommandNames.PinMessage] = ["seq"],
-        [CommandNames.UnpinMessage] = ["seq"],
-        [CommandNames.PinnedMessages] = ["before"],
-        [CommandNames.Do] = ["act", "whom", "text", "media"],
-        [CommandNames.SetData] = ["type", "data"],
-        [CommandNames.Info] = [],
-        [CommandNames.Read] = ["seq"],
-        [CommandNames.Typing] = [],
-        [CommandNames.Unsubscribe] = [],
-        [CommandNames.Focus] = [],
-        [CommandNames.History] = ["after", "before", "limit", "onlyMessages"],
-        [CommandNames.Search] = ["before", "limit", "text", "reply", .. s_filters],
-        [CommandNames.Mentions] = ["before", "limit"],
-        [CommandNames.Directory] = ["behind", "limit", "text"],
-        [CommandNames.Block] = ["off"],
-        [CommandNames.Members] = ["behind", "limit", "invited", "banned"],
-        [CommandNames.Attach] = ["name", "bytes"],
-        [CommandNames.Rooms] = ["after", "withLast"],
-        [CommandNames.Users] = ["users", "text", "limit"],
-        [CommandNames.Status] = ["show", "text", "keepShow", "keepText"],
-        [CommandNames.Schedule] = s_plan,
-        [CommandNames.Reschedule] = ["starts"],
-        [CommandNames.GuestLink] = ["until"],
-        ["Listen"] = ["after", "cursor", "withReceipts"],
+        Fields = [Field.Parsed("after"), Field.Parsed("cursor"), Field.Parsed("withReceipts", FieldKind.Flag)],
+        DescribeIgnored = IgnoredFilter,
     };
 
-    private static readonly HashSet<string> s_knownFields = [.. s_fields.Values.SelectMany(fields => fields)];
-
     private readonly ClientFrame.Command _command;
+    private readonly CommandBinding _binding;
     private readonly string[] _commandFields;
 
     /// <summary>The fields that the client sent. For a duplicate field, the last value is kept.</summary>
@@ -88,14 +45,15 @@ internal sealed class FieldCheck
     /// </summary>
     private readonly string? _duplicateField;
 
-    private FieldCheck(JsonElement root, ClientFrame.Command command, string[] commandFields)
+    private FieldCheck(JsonElement root, ClientFrame.Command command, CommandBinding binding)
     {
+        _binding = binding;
         _command = command;
-        _commandFields = commandFields;
+        _commandFields = binding.FieldNames;
         foreach (var field in root.EnumerateObject())
         {
             var name = field.Name;
-            var isRead = commandFields.Contains(name) || Addresses.Contains(name);
+            var isRead = _commandFields.Contains(name) || Addresses.Contains(name);
             if (
                 isRead
                 && _sentFields.TryGetValue(name, out var earlier)
@@ -106,33 +64,38 @@ internal sealed class FieldCheck
         }
     }
 
+    private static HashSet<string> KnownFields =>
+        field ??= [.. CommandBindings.All.Append(s_listen).SelectMany(binding => binding.FieldNames)];
+
     /// <summary>The fields that have a value but that the command does not read.</summary>
     private IEnumerable<string> IgnoredFields =>
         _sentFields.Keys.Where(name =>
             !_commandFields.Contains(name)
             && !s_envelope.Contains(name)
-            && (s_knownFields.Contains(name) ? IsSet(name) : _sentFields[name].ValueKind != JsonValueKind.Null)
+            && (KnownFields.Contains(name) ? IsSet(name) : _sentFields[name].ValueKind != JsonValueKind.Null)
         );
-
-    public static IReadOnlyList<string> FieldsOf(string command) => s_fields.GetValueOrDefault(command, []);
 
     /// <summary>Returns a message that describes the first mistake, or null if there is none.</summary>
     /// <param name="root">The fields as the client sent them.</param>
     /// <param name="command">The command that was parsed from those fields.</param>
     public static string? FindMistake(JsonElement root, ClientFrame.Command command) =>
-        s_fields.TryGetValue(command.Name, out var commandFields)
-            ? new FieldCheck(root, command, commandFields).FindFirstMistake()
+        (command.Name == s_listen.Name ? s_listen : CommandBindings.Find(command.Name)) is { Fields: not null } binding
+            ? new FieldCheck(root, command, binding).FindFirstMistake()
             : null;
+
+    /// <summary>Is the <see cref="CommandBinding.DescribeIgnored"/> of a command that reads messages unfiltered.</summary>
+    public static string? IgnoredFilter(ClientFrame.Command command, string name, bool isSet) =>
+        s_filters.Contains(name) ? $"{name} would be ignored; only search takes it." : null;
 
     private string? FindFirstMistake() =>
         _duplicateField is not null
             ? $"{_duplicateField} is given twice."
             : CheckAddress()
-                ?? FirstMistakeIn(_commandFields.Where(_sentFields.ContainsKey), CheckValue)
+                ?? FirstMistakeIn(_binding.Fields!.Where(field => _sentFields.ContainsKey(field.Name)), CheckValue)
                 ?? FirstMistakeIn(IgnoredFields, CheckIgnoredField);
 
-    private static string? FirstMistakeIn(IEnumerable<string> names, Func<string, string?> check) =>
-        names.Select(check).FirstOrDefault(mistake => mistake is not null);
+    private static string? FirstMistakeIn<T>(IEnumerable<T> fields, Func<T, string?> check) =>
+        fields.Select(check).FirstOrDefault(mistake => mistake is not null);
 
     private string ValueOf(string name) =>
         _sentFields.TryGetValue(name, out var value) && value.ValueKind != JsonValueKind.Null
@@ -147,7 +110,7 @@ internal sealed class FieldCheck
     /// </summary>
     private string? CheckAddress()
     {
-        if (_command.Room is "" || CommandBindings.Find(_command.Name) is { Address: AddressRequirement.None })
+        if (_command.Room is "" || _binding.Address == AddressRequirement.None)
             return null;
         string? first = null;
         foreach (var name in Addresses.Where(IsSet))
@@ -164,31 +127,13 @@ internal sealed class FieldCheck
     }
 
     /// <summary>Reports a value that would be read as absent, or a timestamp that is in the wrong unit.</summary>
-    private string? CheckValue(string name) =>
-        (name, _sentFields[name].ValueKind) switch
+    private string? CheckValue(Field field) =>
+        (field.Kind, _sentFields[field.Name].ValueKind) switch
         {
-            ("text" or "reason", not (JsonValueKind.String or JsonValueKind.Null)) => $"{name} must be a string.",
-            (
-                "off"
-                    or "invited"
-                    or "banned"
-                    or "streamed"
-                    or "last"
-                    or "onlyMessages"
-                    or "ifMember"
-                    or "unowned"
-                    or "sharedHistory"
-                    or "withLast"
-                    or "withReceipts"
-                    or "delete"
-                    or "ban"
-                    or "remove"
-                    or "keepShow"
-                    or "keepText",
-                not JsonValueKind.True
-            ) when IsSet(name) => $"{name} must be true or false.",
-            ("since" or "until" or "starts", JsonValueKind.Number) when _sentFields[name].TryGetInt64(out var number) =>
-                InputMistakes.CheckTimestamp(name, number),
+            (FieldKind.String, not (JsonValueKind.String or JsonValueKind.Null)) => $"{field.Name} must be a string.",
+            (FieldKind.Flag, not JsonValueKind.True) when IsSet(field.Name) => $"{field.Name} must be true or false.",
+            (FieldKind.Time, JsonValueKind.Number) when _sentFields[field.Name].TryGetInt64(out var number) =>
+                InputMistakes.CheckTimestamp(field.Name, number),
             _ => null,
         };
 
@@ -202,70 +147,20 @@ internal sealed class FieldCheck
             { } intended
         )
             return $"there is no field {InputMistakes.Quoted(name)}; it is called {intended}.";
-        if (EssentialField() is { } essential && !_sentFields.ContainsKey(essential))
+        if (_binding.Essential?.Invoke(_command) is { } essential && !_sentFields.ContainsKey(essential))
             return $"{essential} is missing, and {InputMistakes.Quoted(name)} would be ignored. "
                 + $"If that is intended, give {essential} as null.";
 
-        // For a paged command, s_fields lists first the field that says where the page starts.
+        // A paged command lists first the field that says where the page starts.
         if (
             _commandFields is [("after" or "before" or "behind") and var position, ..]
             && InputMistakes.IsPosition(name, ValueOf(name))
         )
             return $"{name} would be ignored; continue with {position}.";
-        return (_command.Name, name) switch
-        {
-            (CommandNames.History or "Listen", _) when s_filters.Contains(name) =>
-                $"{name} would be ignored; only search takes it.",
-            (CommandNames.DeleteRoom, "seq") =>
-                "seq would be ignored, and the whole room deleted; use delete for a message.",
-            // Otherwise a mistaken field would turn a ban into a dismissal, which cannot be undone.
-            (CommandNames.Decide, _) =>
-                $"there is no field {InputMistakes.Quoted(name)}; there are {string.Join(", ", _commandFields)}.",
-            (CommandNames.PinMessage, "off") => "off would be ignored; use unpinMessage.",
-
-            // A client that posts a message to the room "." requests "rooms/./messages". HTTP clients shorten that to
-            // "rooms/messages", which is the route that creates a room called "messages".
-            (CommandNames.Create, "text") when _command.Room == "messages" =>
-                "text would be ignored; a new room takes a title and a topic.",
-            (CommandNames.Create, _)
-                when s_plan.Contains(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Conference =>
-                $"{name} would be ignored; use schedule.",
-            (CommandNames.Create, "isPrivate")
-                when IsSet(name) && RoomKey.KindOf(_command.Room ?? "") == RoomKind.Public =>
-                "isPrivate would be ignored; address the room as private.",
-            (CommandNames.Edit, "files") => "files would be ignored; an edit keeps the message's files.",
-            _ when IsRestriction(name) => $"{name} would be ignored; this command has no such limit.",
-            _ => null,
-        };
+        return _binding.DescribeIgnored?.Invoke(_command, name, IsSet(name))
+            ?? (IsRestriction(name) ? $"{name} would be ignored; this command has no such limit." : null);
     }
 
     private bool IsRestriction(string name) =>
-        CommandBindings.Find(_command.Name) is RoomBinding
-        && IsSet(name)
-        && s_restrictions.Any(field => InputMistakes.IsSynonym(name, field));
-
-    /// <summary>
-    /// Returns the field whose accidental omission would be harmful, because the command would then clear a stored
-    /// value, or act on the caller instead of another participant; null if the command has no such field.
-    /// </summary>
-    private string? EssentialField() =>
-        _command switch
-        {
-            { Name: CommandNames.SetData } => "data",
-            { Name: CommandNames.Reschedule } => "starts",
-            { Name: CommandNames.Do, Conference: null, Fields.Act: RoomAct.Title or RoomAct.Topic } => "text",
-            { Name: CommandNames.Do, Conference.Act: ConferenceAct.Send } => "media",
-            { Name: CommandNames.Do, Conference.Act: var act } when ConcernsOthers(act) => "whom",
-            _ => null,
-        };
-
-    private static bool ConcernsOthers(ConferenceAct act) =>
-        act
-            is ConferenceAct.Admit
-                or ConferenceAct.Remove
-                or ConferenceAct.Invite
-                or ConferenceAct.Host
-                or ConferenceAct.Unhost
-                or ConferenceAct.Mute
-                or ConferenceAct.Unhand;
+        _binding is RoomBinding && IsSet(name) && s_restrictions.Any(field => InputMistakes.IsSynonym(name, field));
 }

@@ -6,7 +6,7 @@ using ActorCluster.Presence;
 namespace ActorCluster.Gateway;
 
 /// <summary>
-/// The optional fields of client commands, besides the room and the text. Each command reads only some of them.
+/// The fields that several commands share, or that sessions read. A command's other fields are in its descriptor.
 /// </summary>
 internal sealed record RoomFields
 {
@@ -37,12 +37,6 @@ internal sealed record RoomFields
     /// <summary>For <c>join</c>: true to only subscribe, which fails for a user who is not a member.</summary>
     public bool IfMember { get; init; }
 
-    /// <inheritdoc cref="ChatRooms.JoinCommand.CreatesUnowned" />
-    public bool IsUnowned { get; init; }
-
-    /// <summary>For <c>leave</c>: the newest item of a conversation that the user has seen.</summary>
-    public long UpTo { get; init; } = long.MaxValue;
-
     /// <summary>For <c>join</c>: how many of the newest items the stream starts with; -1 if absent.</summary>
     public long Newest { get; init; } = -1;
 
@@ -53,12 +47,6 @@ internal sealed record RoomFields
 
     /// <summary>For <c>react</c> and <c>block</c>: true to remove the reaction or the block.</summary>
     public bool IsOff { get; init; }
-
-    /// <summary>For <c>create</c>: the room's title.</summary>
-    public string Title { get; init; } = "";
-
-    /// <summary>For <c>create</c>: the room's topic.</summary>
-    public string Topic { get; init; } = "";
 
     /// <summary>
     /// For <c>say</c>, <c>create</c> and <c>setData</c>: the application-defined type of the message or room.
@@ -73,12 +61,6 @@ internal sealed record RoomFields
 
     /// <summary>For <c>renew</c>: the new access token. It must never be logged.</summary>
     public string AccessToken { get; init; } = "";
-
-    /// <summary>
-    /// For <c>members</c> and <c>directory</c>: the position after which the page starts. The protocol calls it
-    /// <c>behind</c>.
-    /// </summary>
-    public string Behind { get; init; } = "";
 
     /// <summary>For <c>attach</c>: the file's name.</summary>
     public string Name { get; init; } = "";
@@ -107,12 +89,6 @@ internal sealed record RoomFields
     /// <summary>For <c>do</c>: the action; null if <c>act</c> does not name an action of chat rooms.</summary>
     public RoomAct? Act { get; init; }
 
-    /// <summary>For <c>status</c>: the availability to show; null if <c>show</c> does not name one.</summary>
-    public Availability? Show { get; init; }
-
-    /// <summary>For <c>status</c>: true to change only the text.</summary>
-    public StatusParts Keeps { get; init; }
-
     /// <summary>For <c>focus</c>: true to get the typing of all rooms again.</summary>
     public bool OnAllRooms { get; init; }
 
@@ -127,32 +103,14 @@ internal sealed record RoomFields
     /// </summary>
     public long Until { get; init; } = long.MaxValue;
 
-    /// <summary>For <c>members</c>: true to list the invited users instead of the members.</summary>
-    public bool Invited { get; init; }
-
-    /// <summary>For <c>members</c>: true to list the banned users instead.</summary>
-    public bool Banned { get; init; }
-
     /// <summary>For <c>say</c>: true if the message stays open, so that <c>append</c> can add text to it.</summary>
     public bool IsStreamed { get; init; }
-
-    /// <summary>For <c>append</c>: the number of this piece of the streamed message, from 1; 0 if absent.</summary>
-    public long Piece { get; init; }
-
-    /// <summary>For <c>append</c>: true if this piece completes the message.</summary>
-    public bool IsLast { get; init; }
 
     /// <summary>For <c>history</c>: true to return only messages, and no other items.</summary>
     public bool OnlyMessages { get; init; }
 
     /// <summary>For <c>rooms</c>: the index of each fingerprint that the client has sent; null if absent.</summary>
     public IReadOnlyDictionary<ulong, int>? Known { get; init; }
-
-    /// <summary>For <c>create</c>: true if members may read the messages from before their join.</summary>
-    public bool SharesHistory { get; init; }
-
-    /// <summary>For <c>rooms</c>: true to add each room's last message.</summary>
-    public bool WithLast { get; init; }
 
     /// <summary>For the hub's <c>Listen</c>: true to get receipts.</summary>
     public bool WithReceipts { get; init; }
@@ -183,15 +141,9 @@ internal sealed record RoomFields
             Answers = Number("answers", 0, ref error),
             AsOf = Position("asOf", ref error),
             IfMember = Flag("ifMember"),
-            IsUnowned = Flag("unowned"),
-            UpTo = Number("upTo", long.MaxValue, ref error),
             Newest = Number("newest", -1, ref error),
             Before = Number("before", 0, ref error),
-            Piece = Number("piece", 0, ref error),
-            Keeps = (Flag("keepShow") ? StatusParts.Show : default) | (Flag("keepText") ? StatusParts.Text : default),
             OnAllRooms = Flag("allRooms"),
-            SharesHistory = Flag("sharedHistory"),
-            WithLast = Flag("withLast"),
             WithReceipts = Flag("withReceipts"),
             Level =
                 root.TryGetProperty("level", out var level) && level.ValueKind != JsonValueKind.Null
@@ -201,21 +153,15 @@ internal sealed record RoomFields
             SeenSeq = Number("seenSeq", 0, ref error),
             SeenAt = Number("seenAt", 0, ref error),
             IsOff = Flag("off"),
-            Invited = Flag("invited"),
-            Banned = Flag("banned"),
             IsStreamed = Flag("streamed"),
-            IsLast = Flag("last"),
             OnlyMessages = Flag("onlyMessages"),
             Known = RoomListDelta.ParseKnown(root),
             Author = Text("author", ref error),
             Since = Number("since", 0, ref error),
             Until = Number("until", long.MaxValue, ref error),
-            Title = Text("title", ref error),
-            Topic = Text("topic", ref error),
             Type = Text("type", ref error),
             Data = root.TryGetProperty("data", out var data) ? CustomData.TextOf(data) : "",
             AccessToken = Text("accessToken", ref error),
-            Behind = Text("behind", ref error),
             Name = Text("name", ref error),
             Bytes = Number("bytes", -1, ref error),
             File = Text("file", ref error),
@@ -225,7 +171,6 @@ internal sealed record RoomFields
             Seqs = ThreadFrames.ParseSeqs(root),
             Whom = Text("whom", ref error),
             Act = EnumNames.Find<RoomAct>(Text("act", ref error)),
-            Show = EnumNames.Find<Availability>(Text("show", ref error)),
         };
         return error.Length == 0 ? fields : null;
 

@@ -70,28 +70,16 @@ internal static class Guests
     }
 
     /// <summary>
-    /// Returns null if a guest may send the command, and otherwise a rejection. This is an allowlist, so new commands
-    /// are rejected by default.
+    /// Returns null if a guest may send the command, and otherwise a rejection.
     /// </summary>
     /// <param name="link">The link by which the guest connected.</param>
     /// <param name="command">The command's name in the protocol.</param>
     /// <param name="room">The key of the room that the command names; null if it names none.</param>
     public static Rejection? Check(GuestLink link, string command, string? room) =>
-        command switch
+        CommandBindings.Find(command)?.ForGuests switch
         {
-            CommandNames.Ping or CommandNames.Users => null,
-            CommandNames.Join
-            or CommandNames.Leave
-            or CommandNames.Say
-            or CommandNames.Delete
-            or CommandNames.History
-            or CommandNames.Do
-            or CommandNames.State
-            or CommandNames.Publish
-            or CommandNames.Subscribe
-            or CommandNames.Answer
-            or CommandNames.Candidates
-            or CommandNames.Stop when room == ConferenceKey.Of(link.Conference) => null,
+            GuestAccess.Always => null,
+            GuestAccess.InTheirConference when room == ConferenceKey.Of(link.Conference) => null,
             _ => s_notAllowed,
         };
 }

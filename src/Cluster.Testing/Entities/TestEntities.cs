@@ -57,7 +57,15 @@ public sealed class TestEntities
         where TEvent : class
     {
         var kinds = _simulation.Kinds;
-        var created = EntityExtensions.CreateKind(kind, rules, options ?? new(), kinds.Values, kinds.GetValueOrDefault);
+        var created = EntityExtensions.CreateKind(
+            kind,
+            rules,
+            options ?? new(),
+            KindNames.None with
+            {
+                Entities = kinds.Values,
+            }
+        );
         if ((created.IgnoredRule ?? created.InitialWarning) is { } mistake)
             throw new ClusterStartException(mistake);
         kinds.Add(created.Name, created);

@@ -95,3 +95,8 @@ public sealed class Shout : IJob
             : run.Input.ToUpperInvariant();
     }
 }
+
+public sealed class Whisper : IJob
+{
+    public Task<string> RunAsync(JobRun run, CancellationToken stop) => Task.FromResult(run.Input);
+}

@@ -20,7 +20,7 @@ public sealed class EffectCodecTests
         var receiver = new MemoryRun<int, Shipped>(new(0, (count, _) => count + 1)).Kind;
         var sent = Write(new Shipped(7));
 
-        var read = new EffectCodec(_ => receiver, new EntityOptions().Json).Read(
+        var read = new EffectCodec(() => KindNames.None with { Entities = [receiver] }, new EntityOptions().Json).Read(
             sent.Receiver,
             EffectBody.Read(sent.Body.ToBytes())
         );
@@ -55,7 +55,7 @@ public sealed class EffectCodecTests
     private static NewEffect Write(object command)
     {
         List<NewEffect> stored = [];
-        var codec = new EffectCodec(_ => null, EntityKind.Complete(new EntityOptions().Json));
+        var codec = new EffectCodec(() => KindNames.None, EntityKind.Complete(new EntityOptions().Json));
         codec.Write([Effect.Send("thing", "t", command)], outcomeBuild: null, stored);
         return stored[0];
     }

@@ -2,6 +2,7 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Effects;
 using ActorCluster.Entities;
+using ActorCluster.Hosting;
 using ActorCluster.Jobs;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
@@ -87,6 +88,34 @@ public sealed class PostgresEffectTests(ITestOutputHelper output, PostgresWriter
 
 public abstract class EffectTests(ITestOutputHelper output, PostgresServer? server) : AgentNodes(output, server)
 {
+    [Fact]
+    public async Task A_type_names_the_kind_under_which_it_is_registered()
+    {
+        With = akka => akka.WithJob<Whisper>("soft").WithJob<Whisper>("softer");
+        await StartAsync();
+        await using var connection = Store.Open();
+        await using var transaction = connection.BeginTransaction();
+        var (effects, jobs) = (Node.Get<IEffects>(), Node.Get<IJobs>());
+
+        var unknown = await Assert.ThrowsAsync<ArgumentException>(() =>
+            effects.AddAsync(transaction, [Effect.Send<AskingAgents>("b", new Say("no"))])
+        );
+        await effects.AddAsync(transaction, [Effect.Send<Agents>("b", new Say("typed")), Effect.Job<Shout>("effect")]);
+        transaction.Commit();
+        var job = await jobs.WaitAsync(await jobs.SubmitAsync<Shout>("direct"));
+
+        await HearsAsync("b", "typed");
+        await DeliveredAsync();
+        Assert.Equal("DIRECT", job!.Result);
+        Assert.Equal(2, Count("ac_job WHERE kind = 'shout'"));
+        Assert.Contains("AskingAgents, which must be the rules of one kind", unknown.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Whisper is registered as soft and softer",
+            (await Assert.ThrowsAsync<ArgumentException>(() => jobs.SubmitAsync<Whisper>())).Message,
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
     public async Task Each_kind_of_effect_is_handed_over_and_its_outcome_comes_back()
     {

@@ -54,7 +54,10 @@ public sealed class ApiPieceTests
             (ann.ItemsOf("lobby")[^1].Text, ann.ItemsOf("lobby")[^1].Stream)
         );
         Assert.DoesNotContain(seen, text => text.Contains("darn", StringComparison.Ordinal));
-        Assert.Equal(whole, Assert.Single((await ann.Client.MessagesBeforeAsync("lobby", 5, limit: 1)).Items).Text);
+        Assert.Equal(
+            whole,
+            Assert.Single((await ann.Client.HistoryBeforeAsync("lobby", 5, limit: 1, onlyMessages: true)).Items).Text
+        );
         var page = JsonNode.Parse(await http.GetStringAsync("messages?onlyMessages=true&limit=1"))!;
         Assert.Equal(
             "2 complete ",

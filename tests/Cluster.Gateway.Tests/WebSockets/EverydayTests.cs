@@ -84,7 +84,7 @@ public sealed class EverydayTests(EverydayTests.Server server) : IClassFixture<E
         await using var phone = await ConnectAsync("uma");
         await Eventually.IsAsync(
             "uma is online",
-            () => phone.Client.PresenceAsync(["uma"]).GetAwaiter().GetResult().Count == 1,
+            () => phone.Client.PresenceAsync(["uma"]).GetAwaiter().GetResult().Online.Count == 1,
             () => "offline"
         );
 

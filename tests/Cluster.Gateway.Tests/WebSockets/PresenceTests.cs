@@ -26,7 +26,7 @@ public class PresenceTests(SharedNode shared) : IClassFixture<SharedNode>
         }
         await watcher.UntilPresentAsync(bob, present: false);
         var many = Enumerable.Range(0, 499).Select(i => $"nobody {i}").Append(ada).ToList();
-        Assert.Equal([ada], await watcher.Client.PresenceAsync(many));
+        Assert.Equal([ada], (await watcher.Client.PresenceAsync(many)).Online);
     }
 
     [Fact]

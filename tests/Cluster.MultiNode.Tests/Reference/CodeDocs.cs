@@ -22,7 +22,7 @@ internal static class CodeDocs
     /// <summary>A class's public constants, in the order of their declarations.</summary>
     public static IEnumerable<(string Value, FieldInfo Field)> Constants(Type type) =>
         type.GetFields()
-            .Where(field => field.IsLiteral)
+            .Where(field => field.IsLiteral && field.FieldType == typeof(string))
             .OrderBy(field => field.MetadataToken)
             .Select(field => ((string)field.GetRawConstantValue()!, field));
 

@@ -3,6 +3,7 @@ using ActorCluster.Client;
 using ActorCluster.Common;
 using ActorCluster.Diagnosis;
 using ActorCluster.Gateway;
+using ActorCluster.Modules;
 
 namespace ActorCluster.MultiNode.Tests.Reference;
 
@@ -34,15 +35,15 @@ internal static class ReferencePages
 
     private static Page Commands()
     {
-        var page = new Page("Protocol commands", "CommandNames.cs").Paragraph(
+        var page = new Page("Protocol commands", "the descriptors in src/Cluster.Gateway/Commands").Paragraph(
             "These are the values of `cmd` in the [client protocol](../client-protocol.md), which says how a command "
                 + "is numbered and names its room. A command is ordered, unless it is called a query or unordered. "
                 + "*A room* is any of the four address fields, and *a chat room* any but `conference`. "
                 + "A rejection has one of the [error codes](errors.md)."
         );
-        foreach (var (name, field) in CodeDocs.Constants(typeof(CommandNames)))
+        foreach (var field in CommandBindings.Declarations.Where(field => field.FieldType == typeof(CommandBinding)))
         {
-            page.Heading(name).Paragraph(CodeDocs.Summary(field));
+            page.Heading(((CommandBinding)field.GetValue(null)!).Name).Paragraph(CodeDocs.Summary(field));
             if (CodeDocs.Part(field, "value") is { } fields)
                 page.Paragraph($"**Fields:** {fields}");
             if (CodeDocs.Part(field, "returns") is { } reply)
@@ -68,11 +69,15 @@ internal static class ReferencePages
             );
 
     private static Page Tasks() =>
-        new Page("Background tasks", "TaskNames.cs")
+        new Page("Background tasks", "TaskNames.cs and the modules")
             .Paragraph($"{CodeDocs.Summary(typeof(TaskNames))} [Monitoring](../monitoring.md) says how to watch them.")
             .Table(
                 ["Task", "What it does", "Where it runs"],
-                from task in CodeDocs.Constants(typeof(TaskNames))
+                from task in ModuleList
+                    .Installed.All.SelectMany(module => CodeDocs.Constants(module.Type))
+                    .Where(constant => constant.Field.Name.EndsWith("Task", StringComparison.Ordinal))
+                    .Concat(CodeDocs.Constants(typeof(TaskNames)))
+                orderby task.Value
                 select new[]
                 {
                     $"`{task.Value}{(task.Value.EndsWith('-') ? "NAME" : "")}`",

@@ -1,14 +1,14 @@
 using System.Text.Json.Nodes;
+using ActorCluster.Gateway;
 
 namespace ActorCluster.MultiNode.Tests.Reference;
 
 /// <summary>Lists the operations of the HTTP API's OpenAPI document.</summary>
 internal sealed class RoutesPage(JsonNode document)
 {
-    private const string Source = "src/Cluster.Gateway/Api/openapi.json";
+    private const string Source = "the descriptors in src/Cluster.Gateway/Commands";
 
-    public static Page Create() =>
-        new RoutesPage(JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, Source)))!).Build();
+    public static Page Create() => new RoutesPage(JsonNode.Parse(OpenApiWriter.Bytes)!).Build();
 
     private Page Build()
     {
@@ -33,7 +33,7 @@ internal sealed class RoutesPage(JsonNode document)
             .Paragraph(
                 "Routes are relative to the path of the [HTTP API](../http-api.md). `{kind}` is `rooms`, `private`, "
                     + "`direct` or `conferences`, and `{name}` is the room's name, or for `direct` the other user's id. "
-                    + $"Its [OpenAPI document](../../{Source}) also has the types and the responses."
+                    + "The API's `openapi.json` also has the types and the responses."
             )
             .Table(
                 ["Route", "What it does", "Query and headers", "Fields of the JSON body"],

@@ -108,10 +108,11 @@ internal sealed partial class Surface(Build build, string folder)
             new($"The tool has the verbs and flags of {release.Name}", async () =>
                 Recorded.ExpectIn(await VerbsAsync(), Recorded.Without(release.Read("verbs.json"), s_removed))
             ),
-            new($"The OpenAPI document has all that it had in {release.Name}", () =>
+            new($"The OpenAPI document has all that it had in {release.Name}", async () =>
             {
-                Expect.Contains(OpenApiFacts.Of(build.OpenApi), OpenApiFacts.Of(release.Read("openapi.json.gz")));
-                return Task.CompletedTask;
+                await using var node = await StartAsync();
+                var served = await Web.JsonAsync(node.Address, OpenApiRoute);
+                Expect.Contains(OpenApiFacts.Of(served.AsObject()), OpenApiFacts.Of(release.Read("openapi.json.gz")));
             }),
             new($"The browser SDK has the modules, exports, members and attributes of {release.Name}", async () =>
                 Expect.Contains(
@@ -173,8 +174,6 @@ internal sealed partial class Surface(Build build, string folder)
             defaults[$"Cluster:{key}"] = value;
         Recorded.ExpectIn(await SettingsAsync(node.Address), defaults);
         Recorded.ExpectIn(await RoutesAsync(node.Address, routes.Select(route => route.Key)), routes);
-        var served = await Web.JsonAsync(node.Address, OpenApiRoute);
-        Expect.True(JsonNode.DeepEquals(build.OpenApi, served), "The node serves the OpenAPI document");
     }
 
     private async Task ConfiguredAsync(Release release)

@@ -14,15 +14,13 @@ internal sealed class ClientQueries(CommandSender sender)
             cancel
         );
 
-    public Task<HistoryPage> HistoryBeforeAsync(string room, long before, int limit, CancellationToken cancel) =>
-        sender.SendForResultAsync<HistoryPage>(
-            CommandKind.History,
-            Require.Room(room),
-            new() { Before = Require.SeqAtLeast(0, before), Limit = Require.PageSize(limit) },
-            cancel
-        );
-
-    public Task<HistoryPage> MessagesBeforeAsync(string room, long before, int limit, CancellationToken cancel) =>
+    public Task<HistoryPage> HistoryBeforeAsync(
+        string room,
+        long before,
+        int limit,
+        bool onlyMessages,
+        CancellationToken cancel
+    ) =>
         sender.SendForResultAsync<HistoryPage>(
             CommandKind.History,
             Require.Room(room),
@@ -30,7 +28,7 @@ internal sealed class ClientQueries(CommandSender sender)
             {
                 Before = Require.SeqAtLeast(0, before),
                 Limit = Require.PageSize(limit),
-                OnlyMessages = true,
+                OnlyMessages = onlyMessages,
             },
             cancel
         );

@@ -8,13 +8,7 @@ namespace ActorCluster.Client;
 /// </summary>
 internal sealed class RoomCommands(CommandSender sender)
 {
-    public Task<long> CreateAsync(string room, CancellationToken cancel) =>
-        sender.SendForSeqAsync(CommandKind.Create, room, default, cancel);
-
-    public Task<long> CreateAsync(string room, string? title, string? topic, CancellationToken cancel) =>
-        sender.SendForSeqAsync(CommandKind.Create, room, new() { Title = title, Topic = topic }, cancel);
-
-    public Task<long> CreateWithDataAsync(
+    public Task<long> CreateAsync(
         string room,
         string? type,
         JsonElement? data,

@@ -6,15 +6,7 @@ namespace ActorCluster.Client;
 /// </summary>
 internal sealed class UserActivity(CommandSender sender)
 {
-    public Task<IReadOnlySet<string>> PresenceAsync(IReadOnlyCollection<string> users, CancellationToken cancel)
-    {
-        return OnlineAsync(PresenceReportAsync(users, cancel));
-
-        static async Task<IReadOnlySet<string>> OnlineAsync(Task<PresenceReport> report) =>
-            (await report.ConfigureAwait(false)).Online;
-    }
-
-    public Task<PresenceReport> PresenceReportAsync(IReadOnlyCollection<string> users, CancellationToken cancel) =>
+    public Task<PresenceReport> PresenceAsync(IReadOnlyCollection<string> users, CancellationToken cancel) =>
         sender.SendForResultAsync<PresenceReport>(
             CommandKind.Presence,
             "",

@@ -39,6 +39,7 @@ internal sealed class BlockCodec : IRoomCodec
             block => new() { Off = block.IsOff },
             wire => new(wire.User, wire.Off)
         );
+        codecs.Look<BlockedEvent>(archive: "blocked", read: (user, facts) => new(user, facts.IsOff));
         codecs.Event<BlockedEvent>(
             "room.blocked.v1",
             blocked => new() { Off = blocked.IsOff },

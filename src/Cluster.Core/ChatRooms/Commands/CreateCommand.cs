@@ -134,6 +134,7 @@ internal sealed class CreateCodec : IRoomCodec
                     IsByServer = wire.ByServer,
                 }
         );
+        codecs.Look<CreatedEvent>(webhook: "room.created");
         codecs.Event<CreatedEvent>(
             "room.created.v1",
             created =>

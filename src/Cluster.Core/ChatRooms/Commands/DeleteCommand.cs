@@ -45,6 +45,9 @@ internal sealed class DeleteCodec : IRoomCodec
             delete => new() { TargetSeq = delete.MessageSeq },
             wire => new(wire.User, wire.TargetSeq)
         );
+        codecs.Look<DeletedEvent>(webhook: "message.deleted", archive: "deleted", read: (user, facts) =>
+            facts.MessageSeq == 0 ? null : new(user, facts.MessageSeq)
+        );
         codecs.Event<DeletedEvent>(
             RoomWire.Deleted,
             deleted => new() { TargetSeq = deleted.MessageSeq },

@@ -26,6 +26,7 @@ internal sealed class DeleteRoomCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<DeleteRoomCommand>(40, "DeleteRoom", _ => new(), wire => new(wire.User));
+        codecs.Look<RoomDeletedEvent>(webhook: "room.deleted");
         codecs.Event<RoomDeletedEvent>("room.tombstone.v1", _ => new(), wire => new(wire.User));
     }
 }

@@ -94,6 +94,11 @@ internal sealed class EditCodec : IRoomCodec
                 },
             wire => new(wire.User, wire.TargetSeq, wire.Text) { Data = wire.Data }
         );
+        codecs.Look<EditedEvent>(webhook: "message.edited", archive: "edited", read: (user, facts) =>
+            facts.MessageSeq == 0
+                ? null
+                : new(user, facts.MessageSeq, facts.Text) { Data = facts.Data, Stream = facts.Stream }
+        );
         codecs.Event<EditedEvent>(
             RoomWire.Edited,
             edited =>

@@ -86,6 +86,7 @@ internal sealed class EraseCodec : IRoomCodec
             erase => new() { TargetSeq = erase.UpTo, Act = (int)erase.Kept },
             wire => new(wire.User) { UpTo = wire.TargetSeq, Kept = (GainedRights)wire.Act }
         );
+        codecs.Look<ErasedEvent>(archive: "erased", read: (user, facts) => new(user, facts.MessageSeq));
         codecs.Event<ErasedEvent>(
             "room.erased.v1",
             erased => new() { TargetSeq = erased.UpTo },

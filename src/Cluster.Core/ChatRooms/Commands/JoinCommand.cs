@@ -81,6 +81,7 @@ internal sealed class JoinCodec : IRoomCodec
                     GuestLinkGeneration = wire.TargetSeq > 0 ? wire.TargetSeq - 1 : null,
                 }
         );
+        codecs.Look<JoinedEvent>(webhook: "member.joined", archive: "joined", read: (user, _) => new(user));
         codecs.Event<JoinedEvent>(
             RoomWire.Joined,
             joined =>

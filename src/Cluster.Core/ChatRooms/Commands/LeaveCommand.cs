@@ -33,6 +33,7 @@ internal sealed class LeaveCodec : IRoomCodec
     public void Register(RoomCodecs codecs)
     {
         codecs.Command<LeaveCommand>(2, "Leave", _ => new(), wire => new(wire.User));
+        codecs.Look<LeftEvent>(webhook: "member.left", archive: "left", read: (user, _) => new(user));
         codecs.Event<LeftEvent>(
             "room.left.v1",
             left => new() { Off = left.IsReplaced, Audience = left.IsOfAudience },

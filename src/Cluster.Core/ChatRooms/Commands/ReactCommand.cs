@@ -73,6 +73,9 @@ internal sealed class ReactCodec : IRoomCodec
                 },
             wire => new(wire.User, wire.TargetSeq, wire.Text, wire.Off)
         );
+        codecs.Look<ReactedEvent>(webhook: "message.reacted", archive: "reacted", read: (user, facts) =>
+            facts.MessageSeq == 0 ? null : new(user, facts.MessageSeq, facts.Text ?? "", facts.IsOff)
+        );
         codecs.Event<ReactedEvent>(
             RoomWire.Reacted,
             reacted =>

@@ -20,6 +20,8 @@ internal sealed class RoomCodecs
     private readonly Dictionary<string, EventCodec> _eventsByManifest = new(StringComparer.Ordinal);
     private readonly Dictionary<Type, StateCodec> _states = [];
     private readonly Dictionary<string, StateCodec> _statesByManifest = new(StringComparer.Ordinal);
+    private readonly Dictionary<Type, string> _webhookTypes = [];
+    private readonly Dictionary<string, Func<string, EventFacts, RoomEvent?>> _archiveReaders = [];
 
     private RoomCodecs()
     {
@@ -28,6 +30,8 @@ internal sealed class RoomCodecs
     }
 
     public static RoomCodecs All { get; } = new();
+
+    public IEnumerable<string> WebhookTypes => _webhookTypes.Values;
 
     public IEnumerable<string> EventManifests => _eventsByManifest.Keys;
 
@@ -51,6 +55,27 @@ internal sealed class RoomCodecs
         _events.Add(typeof(T), codec);
         _eventsByManifest.Add(manifest, codec);
     }
+
+    /// <summary>Says how an event looks outside the journal, besides its <see cref="RoomEvent.Describe"/>.</summary>
+    /// <param name="webhook">Its type in webhooks; null for <c>room.changed</c>, or <c>conference.changed</c>.</param>
+    /// <param name="archive">Its <see cref="RoomEvent.Kind"/>, for an event that archives can bring.</param>
+    /// <param name="read">
+    /// Makes it from the user and the facts of an archive's entry. It returns null if the entry is to be left out, as
+    /// when its <see cref="EventFacts.MessageSeq"/> is 0 because that message was not imported.
+    /// </param>
+    public void Look<T>(string? webhook = null, string? archive = null, Func<string, EventFacts, T?>? read = null)
+        where T : RoomEvent
+    {
+        if (webhook is not null)
+            _webhookTypes.Add(typeof(T), webhook);
+        if (archive is not null)
+            _archiveReaders.Add(archive, read ?? throw new ArgumentNullException(nameof(read)));
+    }
+
+    public string? WebhookTypeOf(RoomEvent roomEvent) => _webhookTypes.GetValueOrDefault(roomEvent.GetType());
+
+    public Func<string, EventFacts, RoomEvent?>? ArchiveReaderOf(string kind) =>
+        _archiveReaders.GetValueOrDefault(kind);
 
     public void State<T>(string manifest, Func<T, ByteString> write, Func<ByteString, T> read)
         where T : class, IRoomState

@@ -226,6 +226,7 @@ internal sealed class SayCodec : IRoomCodec
                     Data = wire.Data,
                 }
         );
+        codecs.Look<SaidEvent>(webhook: "message.sent");
         codecs.Event<SaidEvent>(RoomWire.Message, Write, Read);
     }
 

@@ -34,6 +34,7 @@ internal sealed class SetDataCodec : IRoomCodec
             set => new() { Type = set.Type, Data = set.Data },
             wire => new(wire.User, wire.Type, wire.Data)
         );
+        codecs.Look<DataSetEvent>(archive: "data", read: (user, facts) => new(user, facts.Type, facts.Data));
         codecs.Event<DataSetEvent>(
             "room.data.v1",
             set => new() { Type = set.Type, Data = set.Data },

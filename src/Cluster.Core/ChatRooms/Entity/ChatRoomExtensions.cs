@@ -6,14 +6,7 @@ namespace ActorCluster.Hosting;
 /// <summary>Adds chat rooms to a node.</summary>
 public static class ChatRoomExtensions
 {
-    /// <summary>Hosts chat rooms on every node. The application calls them through <c>IChatRooms</c>.</summary>
-    /// <inheritdoc cref="ClusterNodeExtensions.WithClusterPersistence" path="/exception" />
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka) =>
-        NodeModules.Enable<ChatFeature>(akka, role: null);
-
-    /// <summary>
-    /// Hosts chat rooms on the members that have a role. Other nodes that make this call reach them there.
-    /// </summary>
+    /// <summary>Hosts chat rooms. The application calls them through <c>IChatRooms</c>.</summary>
     /// <remarks>
     /// If this method, <c>WithPresence</c> or <c>WithConferences</c> is called twice, the last call decides the role,
     /// so a later call without a role removes it. Their shard regions are called <c>actorcluster-room</c>,
@@ -25,9 +18,10 @@ public static class ChatRoomExtensions
     /// The builder inside <c>AddAkka</c>, after <c>WithClusterNode</c> or after <c>WithClustering</c>.
     /// </param>
     /// <param name="role">
-    /// An Akka.Cluster role, the same on all nodes. While no member has it, calls fail as retryable.
+    /// Hosts them only on the members with this Akka.Cluster role, which must be the same on all nodes; null for every
+    /// node. While no member has the role, calls fail as retryable.
     /// </param>
     /// <inheritdoc cref="ClusterNodeExtensions.WithClusterPersistence" path="/exception" />
-    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role) =>
+    public static AkkaConfigurationBuilder WithChatRooms(this AkkaConfigurationBuilder akka, string? role = null) =>
         NodeModules.Enable<ChatFeature>(akka, role);
 }

@@ -69,6 +69,9 @@ internal sealed class PinCodec : IRoomCodec
             pin => new() { TargetSeq = pin.MessageSeq, Off = pin.IsOff },
             wire => new(wire.User, wire.TargetSeq, wire.Off)
         );
+        codecs.Look<PinnedEvent>(webhook: "message.pinned", archive: "pinned", read: (user, facts) =>
+            facts.MessageSeq == 0 ? null : new(user, facts.MessageSeq, facts.IsOff)
+        );
         codecs.Event<PinnedEvent>(
             "room.pinned.v1",
             pinned => new() { TargetSeq = pinned.MessageSeq, Off = pinned.IsOff },

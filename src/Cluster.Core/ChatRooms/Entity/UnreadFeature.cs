@@ -22,17 +22,25 @@ internal sealed class UnreadFeature(
     RoomKinds kinds
 ) : NodeFeature, IModule
 {
+    /// <summary>Records which messages do not count as unread.</summary>
+    /// <value>One node</value>
+    public const string UnreadCountsTask = "unread-counts";
+
+    /// <summary>Indexes the replies to each message.</summary>
+    /// <value>One node</value>
+    public const string ThreadsTask = "threads";
+
+    /// <summary>Finds and stores the mentions in new messages.</summary>
+    /// <value>One node</value>
+    public const string MentionsTask = "mentions";
+
     private static readonly TimeSpan s_pollEvery = TimeSpan.FromSeconds(1);
-    private static readonly FollowerTask s_counts = new(
-        TaskNames.UnreadCounts,
-        "Unread counts are not stored",
-        s_pollEvery
-    );
-    private static readonly FollowerTask s_mentions = new(TaskNames.Mentions, "Mentions are not stored", s_pollEvery);
+    private static readonly FollowerTask s_counts = new(UnreadCountsTask, "Unread counts are not stored", s_pollEvery);
+    private static readonly FollowerTask s_mentions = new(MentionsTask, "Mentions are not stored", s_pollEvery);
 
     /// <summary>Few queries need this index, and each reads the newer events of only one room.</summary>
     private static readonly FollowerTask s_replies = new(
-        TaskNames.Threads,
+        ThreadsTask,
         "Replies are not indexed",
         TimeSpan.FromSeconds(10)
     );

@@ -18,6 +18,17 @@ namespace ActorCluster.Files;
 /// </summary>
 internal sealed class FilesFeature(NodeState node, FileContents contents, ClusterOptions options) : NodeFeature, IModule
 {
+    /// <summary>Checks every 30 s that the file stores respond, and whether a lost file has reappeared.</summary>
+    /// <value>Each node</value>
+    public const string FileStoresTask = "file-stores";
+
+    /// <summary>
+    /// Searches the file stores for objects that the database does not know, once a day. It runs only if a file store
+    /// outside the database is configured.
+    /// </summary>
+    /// <value>One node</value>
+    public const string FileCensusTask = "file-census";
+
     /// <summary>The capability of nodes that can search the file stores for stray objects.</summary>
     private const string Capability = "actorcluster:tasks";
 
@@ -89,7 +100,7 @@ internal sealed class FilesFeature(NodeState node, FileContents contents, Cluste
     {
         var interval = node.Times.FileStoreInterval;
         context.Run(
-            new(TaskNames.FileStores, "The health of the file stores is not checked", interval, WatchAsync)
+            new(FileStoresTask, "The health of the file stores is not checked", interval, WatchAsync)
             {
                 StepMax = TimeSpan.FromHours(1),
                 FirstAfter = TimeSpan.Zero,
@@ -99,7 +110,7 @@ internal sealed class FilesFeature(NodeState node, FileContents contents, Cluste
         if (contents.Stores.External.Count == 0)
             return;
         context.Run(
-            new(TaskNames.FileCensus, "The file stores are not searched for unknown objects", interval, FindStraysAsync)
+            new(FileCensusTask, "The file stores are not searched for unknown objects", interval, FindStraysAsync)
             {
                 ShouldRunHere = SearchesForStrays,
                 StepMax = TimeSpan.FromHours(1),

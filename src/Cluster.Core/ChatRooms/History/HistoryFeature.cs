@@ -18,6 +18,10 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
     : NodeFeature,
         IModule
 {
+    /// <summary>Tells rooms and open pages what an import has added, every 3 s.</summary>
+    /// <value>One node</value>
+    public const string ImportsTask = "imports";
+
     public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("history", 1, ImportTable.Statements),
@@ -61,7 +65,7 @@ internal sealed class HistoryFeature(NodeState node, ChatHost host, JournalStore
         if (chat.Plan is null)
             return;
         context.Run(
-            new(TaskNames.Imports, "Open pages do not show imported rooms", s_pollInterval, AnnounceAsync)
+            new(ImportsTask, "Open pages do not show imported rooms", s_pollInterval, AnnounceAsync)
             {
                 ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, AnnouncerCapability)),
                 IsPaused = () => Journal.IsUnavailable(),

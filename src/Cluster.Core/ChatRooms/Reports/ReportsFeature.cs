@@ -21,6 +21,10 @@ namespace ActorCluster.Reports;
 /// </summary>
 internal sealed class ReportsFeature : NodeFeature, IUserRows, IModule
 {
+    /// <summary>Carries out moderators' removals and interrupted decisions, and deletes expired reports.</summary>
+    /// <value>One node</value>
+    public const string ReportsTask = "reports";
+
     private const string Capability = "actorcluster:reports";
 
     /// <summary>
@@ -93,7 +97,7 @@ internal sealed class ReportsFeature : NodeFeature, IUserRows, IModule
     {
         var period = _options.Reports ? TimeSpan.FromMilliseconds(500) : s_trimEvery;
         context.Run(
-            new(TaskNames.Reports, "Decisions are not carried out, and reports do not expire", period, StepAsync)
+            new(ReportsTask, "Decisions are not carried out, and reports do not expire", period, StepAsync)
             {
                 ShouldRunHere = () => RunsHere,
                 FirstAfter = _options.Reports ? null : TimeSpan.FromMinutes(1),

@@ -20,6 +20,10 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, Cluste
     : NodeFeature,
         IModule
 {
+    /// <summary>Builds the search index.</summary>
+    /// <value>One node</value>
+    public const string SearchIndexTask = "search-index";
+
     public static IReadOnlyList<Migration> Tables { get; } =
     [new("search", 2, store => new IndexTables(store).Statements)];
 
@@ -72,7 +76,7 @@ internal sealed class SearchFeature(NodeState node, MessageSearch search, Cluste
     {
         await using var indexer = new SearchIndexer(node.Store, search.Sizes);
         var task = new BackgroundTask(
-            TaskNames.SearchIndex,
+            SearchIndexTask,
             "New messages are not added to the search index",
             search.Sizes.PollInterval,
             cancel => StepAsync(indexer, cancel)

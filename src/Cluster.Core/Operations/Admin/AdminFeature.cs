@@ -17,8 +17,8 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace ActorCluster.Admin;
 
 /// <summary>
-/// Creates the tables for the audit log and for shared keys, and provides the secret that signs the tokens of clients
-/// and operators.
+/// Provides the operators' services, the table for shared keys, and the secret that signs the tokens of clients and
+/// operators.
 /// </summary>
 /// <remarks>Without <c>Cluster:Secret</c>, the nodes share a random secret through the database.</remarks>
 internal sealed class AdminFeature(NodeState node, ClusterOptions options) : NodeFeature, IPreparationStep, IModule
@@ -28,8 +28,7 @@ internal sealed class AdminFeature(NodeState node, ClusterOptions options) : Nod
     /// </summary>
     public const string KeyTable = "ac_key";
 
-    public static IReadOnlyList<Migration> Tables { get; } =
-    [new("audit", 1, store => [AuditTable.Statement(store)]), new("secret", 1, store => [
+    public static IReadOnlyList<Migration> Tables { get; } = [new("secret", 1, store => [
                 // The column "one" restricts the table to a single row.
                 $"CREATE TABLE IF NOT EXISTS {store.Table(SecretTable)}"
                     + "(one INTEGER PRIMARY KEY CHECK (one = 1), secret TEXT NOT NULL)",

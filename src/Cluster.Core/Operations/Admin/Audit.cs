@@ -1,4 +1,5 @@
 using ActorCluster.Common;
+using ActorCluster.Diagnosis;
 using ActorCluster.Membership;
 using ActorCluster.Storage;
 using Microsoft.Extensions.Logging;

@@ -19,6 +19,10 @@ namespace ActorCluster.Admin;
 /// </summary>
 internal sealed class UsageFeature(NodeState node, ClusterOptions options) : NodeFeature, IModule
 {
+    /// <summary>Samples the node's usage for the control centre, every 10 s.</summary>
+    /// <value>Each node</value>
+    public const string UsageTask = "usage";
+
     public static IReadOnlyList<Migration> Tables { get; } = [new("usage", 1, UsageTable.Statements)];
 
     public static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(10);
@@ -51,7 +55,7 @@ internal sealed class UsageFeature(NodeState node, ClusterOptions options) : Nod
         );
         _previous = ReadCounters();
         context.Run(
-            new(TaskNames.Usage, "The control centre's charts have a gap", SampleInterval, _ => SampleAsync(membership))
+            new(UsageTask, "The control centre's charts have a gap", SampleInterval, _ => SampleAsync(membership))
             {
                 FirstAfter = s_firstSampleDelay,
                 Clock = node.Clock,

@@ -32,6 +32,14 @@ internal sealed class UserDataFeature(
     EntityKindsFeature entities
 ) : NodeFeature, IUserRows, IModule
 {
+    /// <summary>Erases users' data.</summary>
+    /// <value>One node</value>
+    public const string ErasureTask = "erasure";
+
+    /// <summary>Records which parts of the history concern each user, for exports and erasures.</summary>
+    /// <value>One node</value>
+    public const string UserIndexTask = "user-index";
+
     public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("erasures", 1, store => new ErasureTable(store).Statements),
@@ -57,7 +65,7 @@ internal sealed class UserDataFeature(
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     private static readonly FollowerTask s_spans = new(
-        TaskNames.UserIndex,
+        UserIndexTask,
         "Exports and erasures of users read more of the history",
         TimeSpan.FromSeconds(10)
     );
@@ -95,7 +103,7 @@ internal sealed class UserDataFeature(
         }
 
         context.Run(
-            new(TaskNames.Erasure, "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
+            new(ErasureTask, "A user's erasure is delayed", s_pollInterval, stop => EraseAllAsync(context, stop))
             {
                 ShouldRunHere = RunsErasuresHere,
                 StepMax = TimeSpan.FromHours(1),

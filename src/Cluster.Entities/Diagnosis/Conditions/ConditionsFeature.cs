@@ -17,6 +17,10 @@ namespace ActorCluster.Diagnosis;
 /// </summary>
 internal sealed class ConditionsFeature(NodeState node) : NodeFeature, IModule
 {
+    /// <summary>Opens and closes conditions, and looks for failed jobs and for backups that have stopped.</summary>
+    /// <value>One node</value>
+    public const string ConditionsTask = "conditions";
+
     /// <summary>The capability of nodes that can open and close conditions.</summary>
     private const string Capability = "actorcluster:conditions";
 
@@ -46,7 +50,7 @@ internal sealed class ConditionsFeature(NodeState node) : NodeFeature, IModule
 
     public override void Serve(NodeContext context, MembershipAgent membership) =>
         context.Run(
-            new(TaskNames.Conditions, "Problems are not reported", Interval, _ => StepAsync())
+            new(ConditionsTask, "Problems are not reported", Interval, _ => StepAsync())
             {
                 ShouldRunHere = RunsHere,
                 FirstAfter = Interval / 2,

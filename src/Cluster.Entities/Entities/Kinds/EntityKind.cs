@@ -21,8 +21,11 @@ internal abstract class EntityKind(string name)
     /// <summary>The beginning of the persistence ids of this kind's entities.</summary>
     public string PersistenceIdPrefix { get; } = $"{IdPrefix}{name}/";
 
-    /// <summary>Returns another kind of this node by its name; null if there is none.</summary>
-    public Func<string, EntityKind?> FindKind { get; init; } = static _ => null;
+    /// <summary>The kinds of this node, to which its effects go.</summary>
+    public KindNames Others { get; init; } = KindNames.None;
+
+    /// <summary>The class of the application's rules.</summary>
+    public Type? RulesType { get; init; }
 
     /// <inheritdoc cref="EntityOptions.RejectChangedEvents" />
     public bool RejectsChangedEvents { get; init; }

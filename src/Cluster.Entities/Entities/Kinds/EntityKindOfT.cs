@@ -26,7 +26,7 @@ internal sealed class EntityKind<TState, TCommand, TEvent> : EntityKind
         var first = rules.Initial;
         States = new StateCodec<TState>(_json, first) { OnReset = Changes.ReportReset };
         Initial = new InitialState<TState>(first, () => rules.Initial, States);
-        Effects = new EffectCodec(kind => FindKind(kind), _json);
+        Effects = new EffectCodec(() => Others, _json);
         var optional = new OptionalRules(rules.GetType(), typeof(IEntityRules<TState, TCommand, TEvent>));
         IgnoredRule = optional.FindIgnored();
         _hasTimers = optional.Has(nameof(rules.TimerOf));

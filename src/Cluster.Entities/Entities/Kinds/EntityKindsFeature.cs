@@ -14,6 +14,10 @@ namespace ActorCluster.Entities;
 /// <summary>The tables and services that all of the application's kinds of entity share on a node.</summary>
 internal sealed class EntityKindsFeature(NodeState node, EntityHost host, JournalStore journal) : NodeFeature, IModule
 {
+    /// <summary>Removes the emptied rows of deleted entities, every 30 s.</summary>
+    /// <value>One node</value>
+    public const string DeletedEntitiesTask = "deleted-entities";
+
     public static IReadOnlyList<Migration> Tables { get; } =
     [
         new("entities", 1, TimerTable.Statements),
@@ -103,7 +107,7 @@ internal sealed class EntityKindsFeature(NodeState node, EntityHost host, Journa
         if (_kinds.Count == 0)
             return;
         context.Run(
-            new(TaskNames.DeletedEntities, "The rows of deleted entities stay", s_purgeEvery, _ => Deleted.PurgeAsync())
+            new(DeletedEntitiesTask, "The rows of deleted entities stay", s_purgeEvery, _ => Deleted.PurgeAsync())
             {
                 ShouldRunHere = () => node.IsSelf(TaskPlacement.OldestWith(node, HasKindsCapability)),
                 Clock = node.Clock,

@@ -1,3 +1,4 @@
+using ActorCluster.Hosting;
 using Akka.Persistence.Query;
 
 namespace ActorCluster.Entities;
@@ -113,7 +114,12 @@ public interface IEntities<TState, TCommand, TEvent>
 /// The sequence number of the command's last event; without events, that of the entity's newest one.
 /// </param>
 /// <param name="Rejection">The reason for which the rules rejected the command; null if they accepted it.</param>
-public sealed record EntityReply(long Seq, string? Rejection = null);
+public sealed record EntityReply(long Seq, string? Rejection = null)
+{
+    /// <summary>Returns this reply, unless it is a rejection.</summary>
+    /// <exception cref="RejectedException">It is a rejection.</exception>
+    public EntityReply ThrowIfRejected() => Rejection is null ? this : throw new RejectedException(Rejection);
+}
 
 /// <summary>An entity's state.</summary>
 /// <param name="State">The state after all events.</param>

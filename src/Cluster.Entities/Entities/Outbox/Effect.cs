@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using ActorCluster.Common;
+using ActorCluster.Jobs;
 using ActorCluster.Persistence;
 
 namespace ActorCluster.Entities;
@@ -22,7 +23,8 @@ public sealed record Effect
     private Effect() { }
 
     /// <summary>
-    /// The kind of the receiving entity, or of the job, in the case that you gave; null for a message.
+    /// The kind of the receiving entity, or of the job, in the case that you gave; null for a message. An effect that
+    /// names a type has it once it is stored, as in an <see cref="EffectOutcome"/>.
     /// </summary>
     public string? Kind { get; private init; }
 
@@ -53,6 +55,9 @@ public sealed record Effect
     /// <summary>The data in one spelling, so that effects with equal data are equal.</summary>
     private string? DataJson { get; init; }
 
+    /// <summary>The class of the job or of the rules that stands for <see cref="Kind"/>; null for none.</summary>
+    internal Type? Target { get; private init; }
+
     /// <summary>The name under which <see cref="Kind"/> is registered.</summary>
     internal string? NormalKind => Kind?.ToLowerInvariant();
 
@@ -79,6 +84,22 @@ public sealed record Effect
             User = user,
         };
     }
+
+    /// <summary>Sends a command to an entity of the kind that <c>WithEntities</c> has registered on this node.</summary>
+    /// <typeparam name="TRules">The class of that kind's rules.</typeparam>
+    /// <inheritdoc cref="Send(string, string, object, string)" path="/*[not(self::summary or @name='kind')]" />
+    public static Effect Send<TRules>(string id, object command, string? user = null) =>
+        Send("type", id, command, user) with
+        {
+            Kind = null,
+            Target = typeof(TRules),
+        };
+
+    /// <summary>Queues a job of the kind that <c>WithJob</c> has registered for a type.</summary>
+    /// <typeparam name="TJob">The job. If this node lacks it, its kind is derived from the type's name.</typeparam>
+    /// <inheritdoc cref="Job(string, string)" path="/*[not(self::summary or @name='kind')]" />
+    public static Effect Job<TJob>(string input = "")
+        where TJob : IJob => Job("type", input) with { Kind = null, Target = typeof(TJob) };
 
     /// <summary>Queues a job. Like any job, it is queued once, but may be attempted more than once.</summary>
     /// <param name="kind">The name under which <c>WithJob</c> registered the kind of job.</param>
@@ -119,6 +140,9 @@ public sealed record Effect
             DataJson = json,
         };
     }
+
+    /// <summary>Returns this effect with the name of its kind in place of a type.</summary>
+    internal Effect Named(string kind) => this with { Kind = kind, Target = null };
 
     /// <summary>Returns a message's data without white space and needless escapes.</summary>
     internal static string ValidJson(JsonElement data)

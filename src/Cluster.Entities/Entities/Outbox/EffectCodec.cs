@@ -5,9 +5,9 @@ using System.Text.Json.Serialization.Metadata;
 namespace ActorCluster.Entities;
 
 /// <summary>Converts effects and outcomes to and from their stored forms. Thread-safe.</summary>
-/// <param name="findKind">Returns a kind by its name; null if this node lacks it.</param>
+/// <param name="kinds">Returns this node's kinds.</param>
 /// <param name="json">The serializer options for the commands of a kind that this node lacks.</param>
-internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerializerOptions json)
+internal sealed class EffectCodec(Func<KindNames> kinds, JsonSerializerOptions json)
 {
     private readonly ConcurrentDictionary<Type, JsonCodec> _foreignCommands = new();
 
@@ -15,10 +15,9 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
     /// <exception cref="InvalidDataException">There are too many effects, or a command cannot be stored.</exception>
     public void Write(IEnumerable<Effect> effects, string? outcomeBuild, List<NewEffect> into)
     {
-        foreach (var effect in effects)
+        foreach (var given in effects)
         {
-            if (effect is null)
-                throw new InvalidDataException("An effect is null.");
+            var effect = kinds().Resolve(given ?? throw new InvalidDataException("An effect is null."));
             if (into.Count == EntityLimits.EffectsPerCommandMax)
                 throw new InvalidDataException(
                     $"There are more than {EntityLimits.EffectsPerCommandMax} effects at once, which is the limit."
@@ -29,7 +28,7 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
                     ? CommandsOf(effect.NormalKind!, command).Write(command).Written
                     : null,
                 CommandType =
-                    effect.Command is not null && findKind(effect.NormalKind!) is null
+                    effect.Command is not null && kinds().Find(effect.NormalKind!) is null
                         ? $"{effect.Command.GetType()}"
                         : null,
                 Kind = effect.Kind == effect.NormalKind ? null : effect.Kind,
@@ -102,13 +101,13 @@ internal sealed class EffectCodec(Func<string, EntityKind?> findKind, JsonSerial
     }
 
     private EntityKind Require(string kind) =>
-        findKind(kind)
+        kinds().Find(kind)
         ?? throw new InvalidDataException(
             $"The sender's node lacks the kind '{kind}', and cannot read the outcome. Call WithEntities for it there."
         );
 
     private JsonCodec CommandsOf(string kind, object command) =>
-        findKind(kind)?.Commands ?? _foreignCommands.GetOrAdd(command.GetType(), ForeignCodec);
+        kinds().Find(kind)?.Commands ?? _foreignCommands.GetOrAdd(command.GetType(), ForeignCodec);
 
     private JsonCodec ForeignCodec(Type command)
     {

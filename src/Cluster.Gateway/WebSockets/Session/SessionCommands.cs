@@ -123,7 +123,7 @@ internal sealed class SessionCommands(GatewaySession session)
     {
         try
         {
-            if (await Targets.CheckAsync(key, command.Fields).ConfigureAwait(false) is { } lost)
+            if (await Targets.CheckAsync(key, command).ConfigureAwait(false) is { } lost)
                 SendReply(ServerFrames.Error(command.Id, lost));
             else
                 await SessionQueries.ExecuteAsync(session, command, binding, key).ConfigureAwait(false);
@@ -205,7 +205,7 @@ internal sealed class SessionCommands(GatewaySession session)
             };
             if (command is { Name: CommandNames.Say, Fields.OutboxKey: not "" })
                 request = WithOutboxKey(request, command);
-            var rejection = await Targets.CheckAsync(key, command.Fields).ConfigureAwait(false);
+            var rejection = await Targets.CheckAsync(key, command).ConfigureAwait(false);
             if (rejection is null)
                 (reply, rejection) = await session.DispatchAsync(request).ConfigureAwait(false);
             if (rejection is { RetryAfterMs: null })

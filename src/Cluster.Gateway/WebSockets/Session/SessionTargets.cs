@@ -28,11 +28,13 @@ internal sealed class SessionTargets(GatewaySession session)
 
     /// <summary>Returns a rejection if the command's target was lost.</summary>
     /// <exception cref="CallFailedException">The room or the database did not reply.</exception>
-    public async ValueTask<Rejection?> CheckAsync(string? key, RoomFields fields)
+    public async ValueTask<Rejection?> CheckAsync(string? key, ClientFrame.Command command)
     {
-        var hides = fields.UpTo < long.MaxValue;
+        var fields = command.Fields;
+        var upTo = command.Number("upTo") ?? long.MaxValue;
+        var hides = upTo < long.MaxValue;
         var lost = hides ? s_notHidden : s_lost;
-        var target = hides ? fields.UpTo : Math.Max(fields.Seq, Math.Max(fields.Reply, fields.Answers));
+        var target = hides ? upTo : Math.Max(fields.Seq, Math.Max(fields.Reply, fields.Answers));
         if (key is null || target == 0 || fields.AsOf is not { } asOf)
             return null;
         lock (_confirmed)

@@ -12,8 +12,6 @@ internal sealed record Build(string Root)
     /// <summary>The HTTP proxy of its nodes; empty for none.</summary>
     public string Proxy { get; init; } = "";
 
-    public JsonObject OpenApi => Recorded.Read(Path.Combine(Root, "src/Cluster.Gateway/Api/openapi.json"));
-
     private string Sample => Path.Combine(Root, "src/Cluster.Sample/bin/Release/net11.0/Cluster.Sample.dll");
 
     private string Tool => Path.Combine(Root, "src/Cluster.Cli/bin/Release/net11.0/actorcluster.dll");

@@ -32,6 +32,12 @@ internal sealed class ClientsFeature(
     ConferencesFeature conferences
 ) : NodeFeature, IModule
 {
+    /// <summary>
+    /// Interrupts streamed messages that are no longer being written, but were never completed. It runs every 30 s.
+    /// </summary>
+    /// <value>Each node that hosts rooms</value>
+    public const string StreamedMessagesTask = "streamed-messages";
+
     private static readonly TimeSpan s_flushTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_draftSweepInterval = TimeSpan.FromSeconds(30);
 
@@ -85,7 +91,7 @@ internal sealed class ClientsFeature(
             return;
         // The second argument tells operators the consequence if the task fails.
         context.Run(
-            new(TaskNames.StreamedMessages, "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
+            new(StreamedMessagesTask, "Abandoned streamed messages stay open", s_draftSweepInterval, _ =>
                 WakeRoomsWithDraftsAsync()
             )
             {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorCluster.Hosting;
 
 namespace ActorCluster.ChatRooms;
 
@@ -53,4 +54,9 @@ public sealed record StreamResult(long Seq, StreamState State, string Text)
     /// accepted.
     /// </summary>
     public RoomRefusal Refusal { get; init; }
+
+    /// <summary>Returns this reply, unless it is a rejection.</summary>
+    /// <exception cref="RejectedException">It is a rejection.</exception>
+    public StreamResult ThrowIfRejected() =>
+        Refusal == RoomRefusal.None ? this : throw new RejectedException($"{Refusal}");
 }

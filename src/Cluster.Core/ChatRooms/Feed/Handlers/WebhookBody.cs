@@ -14,27 +14,22 @@ internal static partial class WebhookBody
 {
     public const string Missed = "message.missed";
     public const string Unread = "message.unread";
-    public const string RoomDeleted = "room.deleted";
+
     public const string ReportOpened = "report.opened";
     public const string ReportDecided = "report.decided";
 
     public static readonly ImmutableArray<string> Types =
     [
-        "message.sent",
-        "message.edited",
-        "message.deleted",
-        "message.reacted",
-        "message.pinned",
-        Missed,
-        "member.joined",
-        "member.left",
-        "room.created",
-        "room.changed",
-        "conference.changed",
-        Unread,
-        RoomDeleted,
-        ReportOpened,
-        ReportDecided,
+        .. RoomCodecs
+            .All.WebhookTypes.Concat([
+                "room.changed",
+                "conference.changed",
+                Missed,
+                Unread,
+                ReportOpened,
+                ReportDecided,
+            ])
+            .Order(StringComparer.Ordinal),
     ];
 
     /// <summary>The types that stand for no event of a room.</summary>
@@ -43,19 +38,8 @@ internal static partial class WebhookBody
     private static readonly JsonWriterOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string TypeOf(FeedEvent feedEvent) =>
-        feedEvent.Entry.Kind switch
-        {
-            RoomEntryKind.Said => "message.sent",
-            RoomEntryKind.Edited => "message.edited",
-            RoomEntryKind.Deleted => "message.deleted",
-            RoomEntryKind.Reacted => "message.reacted",
-            RoomEntryKind.Pinned => "message.pinned",
-            RoomEntryKind.Joined => "member.joined",
-            RoomEntryKind.Left => "member.left",
-            RoomEntryKind.Created => "room.created",
-            RoomEntryKind.RoomDeleted => RoomDeleted,
-            _ => feedEvent.Conference is null ? "room.changed" : "conference.changed",
-        };
+        RoomCodecs.All.WebhookTypeOf(feedEvent.Source!)
+        ?? (feedEvent.Conference is null ? "room.changed" : "conference.changed");
 
     /// <param name="feedEvent">An event that the feed has read.</param>
     /// <param name="recipient">The user who missed the message, or null to report the event itself.</param>

@@ -12,13 +12,7 @@ internal static class EntryEvents
         var facts = item.Event.Describe();
         return new()
         {
-            Kind = item.Event switch
-            {
-                DataSetEvent => "data",
-                BlockedEvent => "blocked",
-                ErasedEvent => "erased",
-                var other => other.Kind,
-            },
+            Kind = item.Event.Kind,
             Id = item.Seq,
             At = DateTimeOffset.FromUnixTimeMilliseconds(item.AtUnixMs),
             User = OrNull(item.Event.User),
@@ -52,7 +46,7 @@ internal static class EntryEvents
     {
         var user = entry.User ?? "";
         var text = entry.Text ?? "";
-        var of = seqOf(entry.Of);
+
         return entry.Kind switch
         {
             ArchiveEntry.Message => MessageOf(entry, seq, seqOf),
@@ -64,25 +58,30 @@ internal static class EntryEvents
                 Type = entry.Type ?? "",
                 Data = entry.Data ?? "",
             },
-            "joined" => new JoinedEvent(user),
-            "left" => new LeftEvent(user),
+
             "did" => new ManagedEvent(
                 user,
                 entry.Act ?? throw entry.Place.Error($"'act' is missing. Give one of {EnumNames.All<RoomAct>()}."),
                 entry.Whom ?? "",
                 text
             ),
-            "data" => new DataSetEvent(user, entry.Type ?? "", entry.Data ?? ""),
-            "blocked" => new BlockedEvent(user, entry.Off),
-            "erased" => new ErasedEvent(user, of),
-            "edited" or "deleted" or "reacted" or "pinned" when of == 0 => null,
-            "edited" => new EditedEvent(user, of, entry.Text) { Data = entry.Data ?? "", Stream = Ended(entry.Stream) },
-            "deleted" => new DeletedEvent(user, of),
-            "reacted" => new ReactedEvent(user, of, text, entry.Off),
-            "pinned" => new PinnedEvent(user, of, entry.Off),
+            { } kind when RoomCodecs.All.ArchiveReaderOf(kind) is { } read => read(user, FactsOf(entry, seqOf)),
             _ => throw entry.Place.Error($"there is no kind '{entry.Kind}'. See docs/history.md for the kinds."),
         };
     }
+
+    private static EventFacts FactsOf(ArchiveEntry entry, Func<long, long> seqOf) =>
+        new(default)
+        {
+            MessageSeq = seqOf(entry.Of),
+            Whom = entry.Whom ?? "",
+            Title = entry.Title ?? "",
+            Text = entry.Text,
+            Type = entry.Type ?? "",
+            Data = entry.Data ?? "",
+            IsOff = entry.Off,
+            Stream = Ended(entry.Stream),
+        };
 
     /// <summary>No writer can continue a message in another cluster.</summary>
     private static StreamState Ended(StreamState state) => state == StreamState.Open ? StreamState.Interrupted : state;

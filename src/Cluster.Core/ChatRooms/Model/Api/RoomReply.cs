@@ -1,3 +1,5 @@
+using ActorCluster.Hosting;
+
 namespace ActorCluster.ChatRooms;
 
 /// <summary>A room's reply to a command.</summary>
@@ -35,6 +37,11 @@ public sealed record RoomReply(RoomRefusal Refusal, long Seq, int Members)
 
     /// <summary>Further information about a join. Applications never receive it.</summary>
     internal ReplyRemark Remark { get; init; }
+
+    /// <summary>Returns this reply, unless it is a rejection.</summary>
+    /// <exception cref="RejectedException">It is a rejection.</exception>
+    public RoomReply ThrowIfRejected() =>
+        Refusal == RoomRefusal.None ? this : throw new RejectedException($"{Refusal}", Reason);
 }
 
 /// <summary>Further information in the reply to a join. The numbers are sent between nodes.</summary>

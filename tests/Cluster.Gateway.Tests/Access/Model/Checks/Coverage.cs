@@ -49,12 +49,7 @@ internal sealed class Coverage
 
     private static IEnumerable<string> Offered() =>
         [
-            .. typeof(CommandBindings)
-                .GetFields(BindingFlags.NonPublic | BindingFlags.Static)
-                .Select(field => field.GetValue(null))
-                .OfType<IDictionary>()
-                .Single()
-                .Keys.Cast<string>(),
+            .. CommandBindings.All.Select(command => command.Name),
             .. Enum.GetNames<RoomAct>().Select(act => ActOf(inConference: false, act)),
             .. Enum.GetNames<ConferenceAct>().Select(act => ActOf(inConference: true, act)),
             .. ClusterApiEndpoint.Routes(new ApiCommands()).Select(route => $"{route.Method} {route.Pattern}"),

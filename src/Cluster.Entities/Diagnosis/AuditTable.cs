@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using ActorCluster.Common;
 using ActorCluster.Storage;
 
-namespace ActorCluster.Admin;
+namespace ActorCluster.Diagnosis;
 
 /// <summary>
 /// The table of the newest operator actions. A row has the operator, the action, the node that received it, and the
@@ -48,7 +48,7 @@ internal sealed class AuditTable(StoreAddress store, StoreSession db)
             .. await db.ReadAsync(
                     row => new JsonObject
                     {
-                        ["at"] = ViewFormat.Time(DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0))),
+                        ["at"] = TaskTable.TimeOf(row.GetInt64(0)),
                         ["who"] = row.GetString(1),
                         ["through"] = row.GetString(2),
                         ["what"] = row.GetString(3),
