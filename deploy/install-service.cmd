@@ -1,5 +1,5 @@
 @echo off
-rem Installs the sample server as a Windows service. See docs/deploy.md. Run it as an administrator:
+rem Installs the sample server as a Windows service. See docs/production.md. Run it as an administrator:
 rem   install-service.cmd PROGRAM-FOLDER NODE-FOLDER
 if "%~2"=="" goto usage
 if not exist "%~f1\Cluster.Sample.exe" goto usage

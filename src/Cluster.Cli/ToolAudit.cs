@@ -1,5 +1,4 @@
 using System.CommandLine;
-using ActorCluster.Admin;
 using ActorCluster.Diagnosis;
 using ActorCluster.Storage;
 

@@ -98,7 +98,7 @@ public sealed class ClientConference
         _client.HistoryAsync(_room, after, limit, cancel);
 
     /// <summary>Performs an action in the conference.</summary>
-    /// <param name="act">The action, such as <c>mute</c>. docs/conference-protocol.md lists them.</param>
+    /// <param name="act">The action, such as <c>mute</c>. docs/reference/conference-protocol.md lists them.</param>
     /// <param name="whom">The target user; null for the calling user, or if the action applies to everyone.</param>
     /// <param name="media">For <c>send</c>: which of audio, camera and screen the user sends from now on.</param>
     /// <param name="cancel">Stops the wait; the action may still take effect.</param>

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.WebPush;
 
-/// <summary>Adds Web Push to a server with the gateway. See docs/push.md.</summary>
+/// <summary>Adds Web Push to a server with the gateway. See docs/inbox.md.</summary>
 public static class ClusterWebPush
 {
     /// <summary>

@@ -76,7 +76,7 @@ public sealed record ConferencePerson
 
 /// <summary>An action that a user performed in a conference or on a room.</summary>
 /// <param name="Act">
-/// The action, such as <c>mute</c>. docs/conference-protocol.md and docs/client-protocol.md list them.
+/// The action, such as <c>mute</c>. docs/reference/conference-protocol.md and docs/client-protocol.md list them.
 /// </param>
 /// <param name="Whom">The target user; empty if the action applies to everyone.</param>
 /// <param name="Media">For <c>send</c>: the media that the user sends from now on.</param>

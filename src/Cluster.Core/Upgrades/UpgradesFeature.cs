@@ -1,10 +1,7 @@
 using ActorCluster.Commands;
-using ActorCluster.Feed;
-using ActorCluster.Files;
 using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Modules;
-using ActorCluster.Search;
 using ActorCluster.Storage;
 using ActorCluster.Upgrades;
 

@@ -1,4 +1,3 @@
-using ActorCluster.Background;
 using ActorCluster.Diagnosis;
 using ActorCluster.Effects;
 using ActorCluster.Entities;

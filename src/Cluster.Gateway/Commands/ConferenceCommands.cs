@@ -3,7 +3,6 @@ using ActorCluster.ChatRooms;
 using ActorCluster.Commands;
 using ActorCluster.Conferences;
 using ActorCluster.Gateway;
-using ActorCluster.Jobs;
 
 [assembly: CommandSet(typeof(ConferenceCommands))]
 

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Options;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Connects ASP.NET Core Identity to the cluster. See docs/identity.md.</summary>
+/// <summary>Connects ASP.NET Core Identity to the cluster. See docs/users.md.</summary>
 public static class ClusterAccounts
 {
     /// <summary>

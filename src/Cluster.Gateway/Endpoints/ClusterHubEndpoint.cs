@@ -10,7 +10,7 @@ namespace ActorCluster.Gateway;
 public static class ClusterHubEndpoint
 {
     /// <summary>
-    /// Maps the hub of docs/signalr-rooms.md. Each connection acts as the signed-in user, with the same permissions,
+    /// Maps the hub of docs/http-api.md. Each connection acts as the signed-in user, with the same permissions,
     /// policy, filters and rate limits as on a WebSocket, and is closed when the sign-in expires.
     /// </summary>
     /// <remarks>

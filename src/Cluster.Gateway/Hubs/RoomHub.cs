@@ -5,7 +5,7 @@ namespace ActorCluster.Gateway;
 
 /// <summary>
 /// The hub that gives SignalR clients access to rooms. The names and arguments of its public methods are the protocol
-/// that docs/signalr-rooms.md describes.
+/// that docs/http-api.md describes.
 /// </summary>
 internal sealed class RoomHub(ClusterGateway gateway, HubCommands commands) : Hub
 {

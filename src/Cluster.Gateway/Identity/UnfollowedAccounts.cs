@@ -14,7 +14,7 @@ internal sealed class UnfollowedAccounts(IServiceProviderIsService services) : H
                 "Users sign in with ASP.NET Core Identity, but a locked or deleted account would stay in the chat. "
                     + "Add .AddClusterAccounts() to the call that adds Identity, and call: "
                     + "builder.Services.AddClusterGateway(gateway => gateway.UserIdClaim = \"sub\"); "
-                    + "If a UserName is an email address, also give users a DisplayNameClaim. See docs/identity.md."
+                    + "If a UserName is an email address, also give users a DisplayNameClaim. See docs/users.md."
             )
             : Task.CompletedTask;
 }

@@ -1,12 +1,5 @@
 using System.Reflection;
-using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Commands;
-using ActorCluster.Conferences;
-using ActorCluster.Presence;
-using ActorCluster.Reports;
-using ActorCluster.Search;
-using ActorCluster.Users;
 
 namespace ActorCluster.Gateway;
 

@@ -4,7 +4,7 @@ using ActorCluster.Conferences;
 
 namespace ActorCluster.Gateway;
 
-/// <summary>Writes the conference fields of server frames. See docs/conference-protocol.md.</summary>
+/// <summary>Writes the conference fields of server frames. See docs/reference/conference-protocol.md.</summary>
 internal static class ConferenceFrames
 {
     /// <summary>Writes the reply to the <c>state</c> query, with the media server of the given user.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Conferences;
 
 namespace ActorCluster.Gateway;
 

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 using ActorCluster.ChatRooms;
-using ActorCluster.Presence;
 
 namespace ActorCluster.Gateway;
 

@@ -1,4 +1,4 @@
-// Subscribes this browser to Web Push, and keeps its notifications and the app's badge current (docs/push.md).
+// Subscribes this browser to Web Push, and keeps its notifications and the app's badge current (docs/inbox.md).
 
 /**
  * @typedef {object} PushOptions

@@ -1,7 +1,6 @@
 using ActorCluster.ChatRooms;
 using ActorCluster.Controller;
 using ActorCluster.Entities;
-using ActorCluster.History;
 using ActorCluster.Hosting;
 
 namespace ActorCluster.Tests.Hosting;

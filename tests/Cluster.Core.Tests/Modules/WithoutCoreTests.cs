@@ -1,15 +1,12 @@
-using System.Reflection;
 using ActorCluster.ChatRooms;
 using ActorCluster.Hosting;
 using ActorCluster.Membership;
 using ActorCluster.Modules;
 using ActorCluster.Storage;
-using ActorCluster.Testing;
 using ActorCluster.Tests.Cli;
 using ActorCluster.Tests.Effects;
 using ActorCluster.Tests.Persistence;
 using ActorCluster.Tests.Shared;
-using ActorCluster.Tests.Storage;
 using ActorCluster.Users;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;

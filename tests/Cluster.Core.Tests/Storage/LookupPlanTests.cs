@@ -184,7 +184,7 @@ public sealed class LookupPlanTests : IDisposable
     {
         var entry = Assert.Single(await journal.Unread.WithCountsAsync("ann", await journal.Lists.ListAsync("ann")));
         Assert.Equal((1, 1), (entry.Unread, entry.Mentions));
-        Assert.Single(await journal.Memberships.ReadAsync("ann", [("lobby", 1)]));
+        Assert.Single(await new StoredMemberships(journal.Store).ReadAsync("ann", [("lobby", 1)]));
         Assert.Equal(2, (await journal.ReadAsync("lobby", 0, 50)).Count);
         Assert.Single(await journal.Catalog.FindAsync("lobby"));
     }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.Versioning;
+using ActorCluster.Lifecycle;
 using ActorCluster.Persistence;
 using ActorCluster.Storage;
 using Microsoft.Data.Sqlite;
@@ -37,8 +38,8 @@ public sealed class SqliteFileTests : IDisposable
     public void No_native_call_has_a_variadic_argument() =>
         Assert.Equal(
             ["flock(file, operation)", "open(path, flags)", "open(path, flags)"],
-            new[] { typeof(StoreAddress), typeof(SqliteWriter) }
-                .SelectMany(type => type.Assembly.GetTypes())
+            PackageVersions
+                .Installed.SelectMany(package => package.GetTypes())
                 .SelectMany(type => type.GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
                 .Where(method => method.Attributes.HasFlag(MethodAttributes.PinvokeImpl))
                 .Select(method =>

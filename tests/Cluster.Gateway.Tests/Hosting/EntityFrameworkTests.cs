@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>What docs/startup.md says of a database that the node shares with EF Core.</summary>
+/// <summary>What docs/guide.md says of a database that the node shares with EF Core.</summary>
 public sealed class EntityFrameworkTests : IDisposable
 {
     private readonly TempFolder _folder = new();

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorCluster.Gateway.Tests;
 
-/// <summary>What docs/startup.md says of code that runs around the node's start.</summary>
+/// <summary>What docs/guide.md says of code that runs around the node's start.</summary>
 public sealed class StartupCodeTests : IDisposable
 {
     private const string Advice = "in a hosted service that is added after AddAkka";

@@ -16,9 +16,9 @@ public sealed class ReferenceTests
         );
 
     [Fact]
-    public void The_folder_has_only_generated_pages() =>
+    public void The_folder_has_only_generated_pages_and_the_conference_protocol() =>
         Assert.Equal(
-            ReferencePages.All.Keys.Order(),
+            ReferencePages.All.Keys.Append("conference-protocol.md").Order(),
             Directory.EnumerateFiles(ReferencePages.Folder).Select(Path.GetFileName).Order()
         );
 

@@ -42,7 +42,12 @@ internal static class SettingsPage
         }
 
         AddSection(page, "Cluster:Controllers:NAME", new ControllerOptions());
-        AddSection(page, "SignIn", new SignInOptions(), "Only the [sample server](../sample.md) reads these settings.");
+        AddSection(
+            page,
+            "SignIn",
+            new SignInOptions(),
+            "Only the [sample server](../../src/Cluster.Sample/README.md) reads these settings."
+        );
         return page;
     }
 

@@ -20,7 +20,7 @@ internal static class ToolPage
             .ToList();
         var page = new Page("The tool's commands", "the descriptions in src/Cluster.Cli")
             .Paragraph(
-                "[Command-line tool](../tool.md) says how to install `actorcluster`. A command with `--url` goes "
+                "[Command-line tool](../operations.md#command-line-tool) says how to install `actorcluster`. A command with `--url` goes "
                     + "through a running node, and one with `--store` works directly on the database."
             )
             .Heading("Shared options");

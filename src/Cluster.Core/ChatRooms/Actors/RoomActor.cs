@@ -210,7 +210,12 @@ internal abstract class RoomActor : EntityActor
         stored = _journal.WithRows(Key, stored, seq, message);
         if (stored.Event is RoomDeletedEvent)
         {
-            var tombstone = _journal.Starts.WithTombstone(Key, seq, _memory.Save(NowUnixMs), NowUnixMs);
+            var tombstone = new RoomStarts(_journal.Store, _journal.Reader).WithTombstone(
+                Key,
+                seq,
+                _memory.Save(NowUnixMs),
+                NowUnixMs
+            );
             return stored with { ExtraStatements = [.. stored.ExtraStatements, .. tombstone] };
         }
 
@@ -221,7 +226,9 @@ internal abstract class RoomActor : EntityActor
                 [
                     .. stored.ExtraStatements,
                     draft,
-                    .. stored.Event is EditedEvent end ? _journal.StreamEnds.Add(Key, end.MessageSeq, seq) : [],
+                    .. stored.Event is EditedEvent end
+                        ? new StreamEnds(_journal.Store).Add(Key, end.MessageSeq, seq)
+                        : [],
                 ],
             }
             : stored;

@@ -523,7 +523,7 @@ public interface IChatRooms
 
     /// <summary>
     /// Sends a streamed message, whose text readers see while it is written, and returns when the message has ended.
-    /// See docs/streaming.md.
+    /// See docs/assistants.md.
     /// </summary>
     /// <remarks>
     /// <para>

@@ -1,4 +1,3 @@
-using ActorCluster.Background;
 using ActorCluster.ChatRooms;
 using ActorCluster.Common;
 using ActorCluster.Lifecycle;

@@ -59,13 +59,8 @@ internal sealed class RoomJournal : IDisposable
         var hidden = blocksHide ? new BlockedAuthors(store, Reader, Conversations) : null;
         Previews = new(_messages, hidden);
         Unread = new UnreadCounts(store, Reader, Backlog, Mentions, hidden);
-        Memberships = new StoredMemberships(store);
         Drafts = new DraftTable(store, Reader);
-        Starts = new RoomStarts(store, Reader);
         Choices = new NotifyChoices(store, Reader);
-        Inbox = new InboxQueries(store, OldestTicks);
-        StreamEnds = new StreamEnds(store);
-        DirectoryNames = new DirectoryNames(store, Reader);
         var table = store.Table(JournalSchema.Journal);
         var kept = "NOT deleted AND created >= @oldest";
         _pageSql = $"""
@@ -115,8 +110,6 @@ internal sealed class RoomJournal : IDisposable
 
     public JournalBacklog Backlog { get; }
 
-    public StoredMemberships Memberships { get; }
-
     public UnreadCounts Unread { get; }
 
     public VisiblePreviews Previews { get; }
@@ -127,15 +120,7 @@ internal sealed class RoomJournal : IDisposable
 
     public DraftTable Drafts { get; }
 
-    public StreamEnds StreamEnds { get; }
-
-    public DirectoryNames DirectoryNames { get; }
-
-    public RoomStarts Starts { get; }
-
     public NotifyChoices Choices { get; }
-
-    public InboxQueries Inbox { get; }
 
     public Bots Bots { get; } = new();
 
@@ -234,7 +219,7 @@ internal sealed class RoomJournal : IDisposable
 
         var rows = Rows.StatementsFor(room, stored, seq);
         if (stored.Event is CreatedEvent { SharesHistory: true })
-            rows = [.. rows, Starts.Share(room, seq)];
+            rows = [.. rows, new RoomStarts(Store, Reader).Share(room, seq)];
         if (stored.Event is SaidEvent { Files: { Count: > 0 } files })
             return stored with { ExtraStatements = [Files.Attach(room, seq, files), .. rows] };
         return rows.Count > 0 ? stored with { ExtraStatements = rows } : stored;

@@ -141,7 +141,10 @@ internal sealed class UserExport(string user, RoomJournal journal, EntityKindsFe
         json.WriteString("user", user);
         if (await journal.Names.ReadAsync([user]).ConfigureAwait(false) is [var named])
             json.WriteString("displayName", named.Name);
-        if (await journal.DirectoryNames.ReadAsync(user).ConfigureAwait(false) is [_, ..] names)
+        if (
+            await new DirectoryNames(journal.Store, journal.Reader).ReadAsync(user).ConfigureAwait(false)
+            is [_, ..] names
+        )
         {
             json.WriteStartArray("directoryNames");
             names.ForEach(json.WriteStringValue);

@@ -31,8 +31,10 @@ public sealed class WitnessTests(ITestOutputHelper output)
     [Fact]
     public async Task Of_two_the_younger_stays_where_it_alone_sees_the_witness()
     {
-        using TcpListener annsWay = Listen(),
+        // Once it is closed, a port that the system has chosen could go to another test, which would answer for it.
+        using TcpListener annsWay = new(IPAddress.Loopback, TestPorts.Next()),
             bobsWay = Listen();
+        annsWay.Start();
         await using var net = new TestNet(output)
         {
             Settings = (name, o) =>

@@ -16,6 +16,10 @@ namespace ActorCluster.Commands;
 internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<string> notifyRoomsChanged) : IRoomStore
 {
     private readonly CallOrder<(string User, string Room)> _hideOrder = new();
+    private readonly StoredMemberships _memberships = new(journal.Store);
+    private readonly InboxQueries _inbox = new(journal.Store, journal.OldestTicks);
+    private readonly DirectoryNames _directoryNames = new(journal.Store, journal.Reader);
+    private readonly RoomStarts _starts = new(journal.Store, journal.Reader);
     private volatile ActorSystem? _system;
     private RoomListReader? _lists;
 
@@ -39,7 +43,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<RoomItem>?> ReadCurrentAsync(string room, long after, int limit) =>
         ReadAsync(async () =>
         {
-            var deleted = await journal.Starts.DeletedSeqAsync(room).ConfigureAwait(false);
+            var deleted = await _starts.DeletedSeqAsync(room).ConfigureAwait(false);
             return await journal.ReadAsync(room, Math.Max(after, deleted), limit).ConfigureAwait(false);
         });
 
@@ -58,7 +62,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
     public Task<IReadOnlyList<StoredMembership>?> MembershipsAsync(
         string user,
         IReadOnlyList<(string Room, long After)> cursors
-    ) => ReadAsync(() => journal.Memberships.ReadAsync(user, cursors));
+    ) => ReadAsync(() => _memberships.ReadAsync(user, cursors));
 
     public Task<IReadOnlyList<OwnRoom>?> RoomsForClientAsync(string user, ListPart part) =>
         LazyInitializer
@@ -149,15 +153,14 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         ReadAsync(() => journal.Names.SuccessorsAsync(ids));
 
     public Task<IReadOnlyList<OwnRoom>?> WithLastMessagesAsync(IReadOnlyList<OwnRoom> entries) =>
-        ReadAsync(() => journal.Inbox.WithLastMessagesAsync(entries));
+        ReadAsync(() => _inbox.WithLastMessagesAsync(entries));
 
     public Task<IReadOnlyList<OwnRoom>?> WithVisibleLastAsync(string user, IReadOnlyList<OwnRoom> entries) =>
         entries.Count > 0
             ? ReadAsync(() => journal.Previews.WithVisibleLastAsync(user, entries))
             : Task.FromResult<IReadOnlyList<OwnRoom>?>(entries);
 
-    public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) =>
-        ReadAsync(() => journal.Inbox.ReceiptsAsync(room));
+    public Task<IReadOnlyList<ReadReceipt>?> ReceiptsAsync(string room) => ReadAsync(() => _inbox.ReceiptsAsync(room));
 
     public Task<IReadOnlyList<MessageThread>?> ThreadsAsync(string room, IReadOnlyList<long> seqs, long last) =>
         ReadAsync(() => journal.Threads.ReadAsync(RoomJournal.IdOf(room), seqs, last));
@@ -179,7 +182,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         ReadAsync(() => journal.Conversations.BlockersOfAsync(user));
 
     public Task<IReadOnlyList<string>?> RoommatesAsync(string user, IReadOnlyCollection<string> others) =>
-        ReadAsync(() => journal.Inbox.RoommatesAsync(user, others));
+        ReadAsync(() => _inbox.RoommatesAsync(user, others));
 
     public Task<IReadOnlyList<string>?> BearersOfNameAsync(string name) =>
         ReadAsync(() => journal.Names.BearersAsync(name));
@@ -202,7 +205,7 @@ internal sealed class RoomStore(INodeView node, RoomJournal journal, Action<stri
         IReadOnlyDictionary<string, string> names,
         Action<string> onLeftOut
     ) =>
-        await ReadAsync(() => journal.DirectoryNames.ChangesAsync(names, journal.Bots, onLeftOut)).ConfigureAwait(false)
+        await ReadAsync(() => _directoryNames.ChangesAsync(names, journal.Bots, onLeftOut)).ConfigureAwait(false)
             is { } changes
         && (changes.Count == 0 || await WriteAsync(changes, names.Count).ConfigureAwait(false));
 
