@@ -157,4 +157,5 @@ const lines = [
   ...runs.map(run => `${rangeOf(run)}${run.counts ? '+' : ''} ${hex(run.target)}`),
   ...[...pairs].map(pair => `pair ${pair}`),
 ];
-writeFileSync(new URL('../src/Cluster.Core/ChatRooms/Search/TextFold.txt', import.meta.url), `${lines.map(line => line.trim()).join('\n')}\n`);
+const table = new URL('../src/Cluster.Core/ChatRooms/Search/TextFold.txt', import.meta.url);
+writeFileSync(table, `${lines.map(line => line.trim()).join('\n')}\n`);

@@ -78,10 +78,6 @@ internal sealed class PresenceDirectory
     public bool IsOnline(string user) =>
         _disconnectedAt.ContainsKey(user) || _nodes.Values.Any(entry => entry.Users.Contains(user));
 
-    /// <summary>Returns the nodes to which a user is connected.</summary>
-    public IEnumerable<UniqueAddress> NodesOf(string user) =>
-        _nodes.Where(entry => entry.Value.Users.Contains(user)).Select(entry => entry.Key);
-
     private void StartGracePeriods(IEnumerable<string> users, TimeSpan now)
     {
         foreach (var user in users)

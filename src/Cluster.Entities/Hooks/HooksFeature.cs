@@ -24,17 +24,15 @@ internal sealed class HooksFeature : NodeFeature, IModule
     private readonly NodeState _node;
     private readonly ControllerRegistry _controllers;
     private readonly HookOptions _options;
-    private readonly JobsFeature _jobs;
     private readonly ScriptRunner _script;
     private readonly Checkers _checkers;
     private NodeHooks? _hooks;
 
-    public HooksFeature(NodeState node, ControllerRegistry controllers, ClusterOptions options, JobsFeature jobs)
+    public HooksFeature(NodeState node, ControllerRegistry controllers, ClusterOptions options)
     {
         _node = node;
         _controllers = controllers;
         _options = options.Hooks;
-        _jobs = jobs;
         _script = new ScriptRunner(node.Name, _options.Timeout);
         _checkers = new Checkers(
             node.Name,
@@ -65,15 +63,14 @@ internal sealed class HooksFeature : NodeFeature, IModule
 
     public override void Configure(NodeContext context)
     {
+        var jobs = context.Features.OfType<JobsFeature>().Single(); // As a dependency, it would stop after the hook.
         var proxy = new NodeControllerProxy(_node, _controllers, context.Log).Start(context.System);
-        if (_jobs.Kinds.Count + _options.ControllerStart.Count + _options.ControllerStop.Count == 0)
+        if (jobs.Kinds.Count + _options.ControllerStart.Count + _options.ControllerStop.Count == 0)
             return;
         _controllers.Add(
             ControllerRegistry.NodeController,
             configure: null,
-            _ => new NodeControllerTerm(proxy, RunControllerAsync, term =>
-                new(_node.Name, term.Token, _jobs.Schedules)
-            ),
+            _ => new NodeControllerTerm(proxy, (term, stop) => _hooks!.RunControllerAsync(term, () => jobs.RunSchedulesAsync(stop), stop), term => new(_node.Name, term.Token, jobs.Schedules)),
             isUnfit: () => _hooks!.IsUnfit
         );
     }
@@ -107,9 +104,6 @@ internal sealed class HooksFeature : NodeFeature, IModule
 
     public override Task StoppedAsync() =>
         _hooks is null || IsDuplicateStart() ? Task.CompletedTask : _hooks.StopAsync();
-
-    private Task RunControllerAsync(ControllerTerm term, CancellationToken stop) =>
-        _hooks!.RunControllerAsync(term, () => _jobs.RunSchedulesAsync(stop), stop);
 
     /// <summary>
     /// Returns true if this node's start was rejected because another node of the same name runs on this machine. The

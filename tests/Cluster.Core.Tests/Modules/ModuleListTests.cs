@@ -32,6 +32,7 @@ public sealed class ModuleListTests
 
     [Theory]
     [InlineData("Journal Hooks EntityHost Rooms Clients Diagnostics")] // They stop in the reverse order.
+    [InlineData("Journal Hooks Jobs")]
     [InlineData("Chat Clients")]
     [InlineData("Presence Clients")]
     [InlineData("Conferences Clients")]

@@ -1,5 +1,7 @@
 using ActorCluster.ChatRooms;
+using ActorCluster.Diagnosis;
 using ActorCluster.Hosting;
+using ActorCluster.Lifecycle;
 using ActorCluster.Membership;
 using ActorCluster.Modules;
 using ActorCluster.Storage;
@@ -98,6 +100,20 @@ public abstract class WithoutCoreTests(PostgresServer? server) : IAsyncLifetime
             ["hello"],
             (await rooms.HistoryAsync("lobby")).Select(entry => entry.Text).Where(text => text?.Length > 0)
         );
+    }
+
+    [Fact]
+    public async Task The_backups_are_watched_by_a_node_with_Core_though_another_is_older()
+    {
+        var ann = await StartAsync("ann", s_entities);
+        Assert.True(Watches(ann));
+
+        var bob = await StartAsync("bob", ModuleList.Installed);
+
+        await TestCluster.UntilAsync("bob alone watches", () => Watches(bob) && !Watches(ann));
+
+        static bool Watches(IHost node) =>
+            node.Services.GetRequiredService<ClusterNode>().Get<ConditionsFeature>().RunsHere();
     }
 
     [Fact]

@@ -42,6 +42,15 @@ internal sealed class ConditionsFeature(NodeState node) : NodeFeature, IModule
     public static bool ConcernsCluster(Finding finding) =>
         finding.Code is Codes.JobsFailed or Codes.JobsFailing or Codes.BackupOld or Codes.BackupUnhosted;
 
+    /// <summary>A node with Core comes first, because only it checks the backups.</summary>
+    public bool RunsHere() =>
+        node.IsSelf(
+            TaskPlacement.Choose(
+                node.Snapshot.Members.Where(member => member.Has(Capability))
+                    .OrderBy(member => member.Has(NodeState.WithoutCore))
+            )
+        );
+
     public override void Configure(NodeContext context)
     {
         node.Capabilities.Add(Capability);
@@ -56,8 +65,6 @@ internal sealed class ConditionsFeature(NodeState node) : NodeFeature, IModule
                 FirstAfter = Interval / 2,
             }
         );
-
-    private bool RunsHere() => node.IsSelf(TaskPlacement.OldestWith(node, Capability));
 
     private async Task<NextStep> StepAsync()
     {

@@ -31,8 +31,6 @@ internal static class FrameBudget
     /// </summary>
     public static int OfText(int characters) => BytesPerEntry + (BytesPerCharacter * characters);
 
-    public static int OfBytes(int bytes) => BytesPerEntry + bytes;
-
     /// <summary>Returns the maximum size of an item of an <see cref="EntityBatch"/>.</summary>
     public static int SizeOf(IWire item) => item is ISized sized ? sized.Size : OfText(NameCharactersMax);
 
