@@ -12,6 +12,8 @@ check() { # name, command
 layout() { dotnet tool restore -v quiet >/dev/null && dotnet csharpier check .; }
 check "the layout and the order of usings; run: dotnet csharpier format ." layout
 check "the patches of tests/model-faults/ still apply" git apply --check --unidiff-zero tests/model-faults/*.patch
+in_solution() { ! printf '%s\n' src/*/*.csproj | grep -vxFf <(dotnet sln ActorCluster.sln list); }
+check "the solution has each project of src/, or 'dotnet pack' leaves its package out" in_solution
 
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]
