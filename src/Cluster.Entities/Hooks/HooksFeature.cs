@@ -70,7 +70,11 @@ internal sealed class HooksFeature : NodeFeature, IModule
         _controllers.Add(
             ControllerRegistry.NodeController,
             configure: null,
-            _ => new NodeControllerTerm(proxy, (term, stop) => _hooks!.RunControllerAsync(term, () => jobs.RunSchedulesAsync(stop), stop), term => new(_node.Name, term.Token, jobs.Schedules)),
+            _ => new NodeControllerTerm(
+                proxy,
+                (term, stop) => _hooks!.RunControllerAsync(term, () => jobs.RunSchedulesAsync(stop), stop),
+                term => new(_node.Name, term.Token, jobs.Schedules)
+            ),
             isUnfit: () => _hooks!.IsUnfit
         );
     }

@@ -32,11 +32,15 @@ public sealed class ReleasedWireTests
         );
 
     [Fact]
-    public void Every_manifest_of_rooms_presence_media_and_entities_is_recorded() =>
+    public void Every_manifest_of_rooms_presence_media_and_entities_has_a_sample() =>
         Assert.Empty(
             WireSamples
                 .Types.SelectMany(type => type.Manifests)
-                .Except(Recorded(s_releases[^1]).Select(line => line.Split(' ')[0]))
+                .Except(
+                    Recorded(s_releases[^1])
+                        .Concat(WireSamples.Unreleased.Select(WireSamples.LineOf))
+                        .Select(line => line.Split(' ')[0])
+                )
         );
 
     [Fact]

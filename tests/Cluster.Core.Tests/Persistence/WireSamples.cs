@@ -581,6 +581,9 @@ internal static class WireSamples
         new NodeController.Status("node7", 246, ["daily", "news"]),
     ];
 
+    /// <summary>Values whose manifests no release has yet. They become part of the next release's list.</summary>
+    public static IEnumerable<object> Unreleased => [];
+
     /// <summary>The lines of a release's <c>wire.txt</c>, as this build writes them.</summary>
     public static IEnumerable<string> LinesOf(string release) =>
         (

@@ -197,6 +197,7 @@ public class RoomWireTests
     [MemberData(nameof(Names))]
     public void A_value_has_these_bytes_under_this_name(string manifest)
     {
+        Assert.True(s_held.ContainsKey(manifest), $"Add a value of {manifest} and its bytes to {nameof(s_held)}.");
         var (bytes, value) = s_held[manifest];
         var type = s_types.Single(t => t.Type == value.GetType());
         Assert.Equal(manifest, type.ManifestOf(value));
